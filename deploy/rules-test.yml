@@ -239,6 +239,18 @@ tests:
           - labels: 'ALERTS{alertname="SentinelSupervisorProblem", alertstate="firing", severity="warning", job="sentinel", code="no-cluster"}'
             value: 1
       - { eval_time: 17m, expr: *firing }
+  - name: a second master takes writes
+    interval: 1m
+    input_series:
+      - { series: 'sentinelha_master_findings{job="sentinel", instance="a", master_name="m", code="second-master", severity="critical"}', values: '_x5 1x9 stale' }
+    promql_expr_test:
+      - { eval_time: 4m, expr: *firing }
+      - eval_time: 12m
+        expr: *firing
+        exp_samples:
+          - labels: 'ALERTS{alertname="SentinelSecondMaster", alertstate="firing", severity="critical", job="sentinel", master_name="m"}'
+            value: 1
+      - { eval_time: 17m, expr: *firing }
   - name: a replica does not replicate
     interval: 1m
     input_series:

@@ -47,6 +47,14 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "{{ $labels.master_name }} rejects writes. Run: sentinel status"
+      - alert: SentinelSecondMaster
+        expr: >-
+          group by (job, master_name) (
+          sentinelha_master_findings{severity="critical", code=~"second-master|left-alone|replica-down"})
+        for: 30s
+        labels: { severity: critical }
+        annotations:
+          summary: "Another server takes writes besides the master of {{ $labels.master_name }}. Run: sentinel status"
       # Any obstacle for which no rule above is pending or firing. A pause is not a critical finding.
       - alert: SentinelFailoverImpossible
         expr: >-

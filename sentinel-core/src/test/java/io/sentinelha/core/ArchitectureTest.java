@@ -167,7 +167,7 @@ final class ArchitectureTest {
         .whereLayer("history")
         .mayOnlyBeAccessedByLayers("runtime")
         .whereLayer("whatif")
-        .mayOnlyBeAccessedByLayers("command", "runtime")
+        .mayOnlyBeAccessedByLayers("status", "command", "runtime")
         .whereLayer("status")
         .mayOnlyBeAccessedByLayers("command", "runtime")
         .whereLayer("recorder")

@@ -61,6 +61,7 @@ function member(tone, name, state, ...facts) {
 function dataNode(node, { writable }) {
   const lag = node.lagBytes !== null && `lag ${bytes(node.lagBytes)}`;
   const facts = [node.role, node.zone, versionOf(node), lag, node.priority === 0 && "priority 0"];
+  if (node.secondMaster) return member("critical", node.address, "takes writes", ...facts);
   if (node.state === "ok" && node.role === "master" && !writable) return member("critical", node.address, "not writable", ...facts);
   if (node.state === "ok") return member("ok", node.address, "up", ...facts);
   const state = node.state === "unlinked" ? "not replicating" : node.state;
@@ -82,7 +83,7 @@ function forecast(master, load) {
   const { quorum, "down-after-milliseconds": downAfter, "write-safety": safety } = master.settings;
   return [
     element("p", "Clients can write: ", answer(master.health.writable)),
-    element("p", "A failover would work: ", answer(master.health.failoverPossible)),
+    element("p", "A failover would work: ", answer(master.health.writableAfterFailover)),
     master.state === "ok" && load(masterPath(master.name, "what-if"), whatIf),
     note(`Quorum ${quorum} · down after ${duration(downAfter)} · epoch ${master.epoch}`),
     note(`Write safety: ${safety}`),

@@ -49,11 +49,12 @@ export function headline({ masters }, [worst]) {
 
 const age = ({ forMillis }) => forMillis !== null && element("span.note", ` for ${duration(forMillis)}`);
 
-function remedy({ remedy: text, command }, label = "What to do") {
+/** A command that gives something up has no button: it is for an operator who has read the text. */
+function remedy({ remedy: text, command, lastResort }, label = "What to do") {
   const prose = command && text.endsWith(command) ? text.slice(0, -command.length) : text;
   return [
     element("p.remedy", element("b", `${label}: `), prose),
-    command && element("div.command", element("code", command), button("", "copy", {}, "Copy")),
+    command && element("div.command", element("code", command), !lastResort && button("", "copy", {}, "Copy")),
   ];
 }
 

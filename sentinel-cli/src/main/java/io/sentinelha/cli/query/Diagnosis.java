@@ -106,7 +106,7 @@ final class Diagnosis {
               + addresses.get();
       String remedy =
           isConfigured
-              ? "name the same master in 'sentinel monitor' on every supervisor, and restart those that change"
+              ? "decide which server has the right data, name it in 'sentinel monitor' on every supervisor, and restart those that change"
               : "if this lasts, check the network between the supervisors";
       int rank = isConfigured ? 0 : 1;
       found.add(

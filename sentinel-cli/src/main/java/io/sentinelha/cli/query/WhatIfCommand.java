@@ -23,8 +23,8 @@ import picocli.CommandLine.Option;
     name = "what-if",
     description = {
       "Predicts what would happen if a master failed now: whether it would be failed"
-          + " over, which supervisors would agree, which replica would be promoted, and why"
-          + " the others would not.",
+          + " over, which supervisors would agree, which replica would be promoted, why"
+          + " the others would not, and whether clients could write afterwards.",
       "",
       "The supervisor simulates the failure on a copy of its state and changes nothing."
           + " The prediction reflects only its own view; a partitioned supervisor says so."
@@ -32,7 +32,7 @@ import picocli.CommandLine.Option;
     exitCodeList = {
       "0:every master would be failed over, or a failover is in progress",
       ClientCommand.NO_SUCH_MASTER,
-      "5:a master would not be failed over, or clients could not connect afterwards"
+      "5:a master would not be failed over, or clients could not connect or write afterwards"
     },
     footer = {
       "  sentinel what-if -p 26379",
@@ -137,7 +137,9 @@ public final class WhatIfCommand extends ClientCommand {
           "  held back for at most %s ms: %s",
           text(f, "obstacle-milliseconds"),
           text(f, "obstacle"));
-      ResultPrinter.line(out, "  to end that: %s", text(f, "obstacle-command"));
+      String command = text(f, "obstacle-command");
+      String price = command.startsWith("sentinel failover ") ? ", and lose what the replicas lack" : "";
+      ResultPrinter.line(out, "  to end that%s: %s", price, command);
     }
     String all = " of " + text(f, "voters");
     out.println("  agreement: " + text(f, "agreeing") + all + ", quorum " + text(f, "quorum"));

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 
 /**
  * Queries what the health verdict needs beyond the engine's view: whether peers can vote at this
- * moment, and a master's own min-replicas-to-write. No query changes anything. Thread-safe.
+ * moment, and a node's own min-replicas-to-write. No query changes anything. Thread-safe.
  */
 final class HealthProbe {
 
@@ -94,7 +94,7 @@ final class HealthProbe {
     return ask(
             masters.stream()
                 .filter(master -> !master.settings().enforcedGuard().isOn())
-                .map(PrimaryView::node)
+                .flatMap(PrimaryView::nodes)
                 .filter(node -> !node.isDown() && node.goodReplicas() >= 0)
                 .map(NodeView::address),
             MIN_REPLICAS,

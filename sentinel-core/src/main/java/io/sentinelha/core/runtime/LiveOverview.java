@@ -1,6 +1,7 @@
 package io.sentinelha.core.runtime;
 
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
@@ -10,7 +11,9 @@ import io.sentinelha.core.status.Observations;
 import io.sentinelha.core.status.Overview;
 import io.sentinelha.core.status.Precheck;
 import io.sentinelha.core.status.StatusJson;
+import io.sentinelha.core.whatif.Confirmations;
 import io.sentinelha.core.whatif.ForecastFields;
+import io.sentinelha.core.whatif.StopVerdict;
 import io.sentinelha.core.whatif.WhatIf;
 import io.sentinelha.core.whatif.ZoneLoss;
 import java.util.Collection;
@@ -51,6 +54,10 @@ final class LiveOverview implements Overview, AutoCloseable {
   private static final long SWEEP_MILLIS = 1_000;
   private static final long FLEET_CONFIG_MILLIS = 10_000;
   private static final long SCRAPE_WAIT_MILLIS = 25;
+
+  /** Redis acknowledges once a second. */
+  private static final long PROOF_MILLIS = Confirmations.BEHIND_MILLIS + 500;
+
   private static final long POLL_NANOS = 2_000_000;
   private static final int MAX_QUEUED = 16;
   private static final int IDLE_SECONDS = 10;
@@ -67,6 +74,7 @@ final class LiveOverview implements Overview, AutoCloseable {
   private final Supplier<NodeProbe> probe;
   private final HealthProbe healthProbe;
   private final AtomicLong sweepsUntil = new AtomicLong();
+  private final OffsetSampler offsets = new OffsetSampler();
 
   /** One on-demand thread, which rejects tasks when its queue is full. */
   private final ExecutorService background =
@@ -116,6 +124,7 @@ final class LiveOverview implements Overview, AutoCloseable {
         () ->
             StatusJson.of(
                 health(names, LONGEST_WAIT_MILLIS, true),
+                evidence(view(), names),
                 process.version(),
                 System.currentTimeMillis()));
   }
@@ -140,8 +149,82 @@ final class LiveOverview implements Overview, AutoCloseable {
         .join();
     TimedView seen = published.get().map(voters.getNow(UnaryOperator.identity()));
     SupervisorView current = seen.view();
-    Observations observed = process.observe(current, healthProbe.minReplicas(), withAdvice);
+    Observations observed =
+        process.observe(current, Map.of(), withAdvice).with(evidence(current, names));
     return HealthReport.of(current, select(current, names), seen.at(), observed);
+  }
+
+  /** Call it every second: a status needs the offsets from before it was asked for. */
+  void sampleOffsets() {
+    offsets.sampleAll(view());
+  }
+
+  private Confirmations.Evidence evidence(SupervisorView current, Collection<String> names) {
+    return new Confirmations.Evidence(
+        offsets.sample(select(current, names)), healthProbe.minReplicas());
+  }
+
+  private Confirmations.Evidence evidence(SupervisorView current, String name) {
+    healthProbe.readMinReplicas(select(current, List.of(name)), BALANCER_MILLIS).join();
+    return evidence(current, List.of(name));
+  }
+
+  /** A group's confirmations, from fresh INFO replies; empty if the master is unknown. */
+  CompletableFuture<Optional<Confirmations>> confirmations(String name) {
+    return afterInfo(List.of(name), () -> confirmations(published.get(), name));
+  }
+
+  private Optional<Confirmations> confirmations(TimedView seen, String name) {
+    return Optional.ofNullable(seen.view().primaries().get(name))
+        .map(master -> new Confirmations(master, evidence(seen.view(), name), seen.at()));
+  }
+
+  @Override
+  public CompletableFuture<Optional<StopVerdict>> canStop(String name, Optional<Endpoint> node) {
+    return canStop(name, node, clock.getAsLong());
+  }
+
+  private CompletableFuture<Optional<StopVerdict>> canStop(
+      String name, Optional<Endpoint> node, long asked) {
+    return afterInfo(List.of(name), () -> judge(name, node, asked))
+        .thenCompose(
+            judged ->
+                judged.isFinal()
+                    ? CompletableFuture.completedFuture(judged.verdict())
+                    : afterFreshness().thenCompose(any -> canStop(name, node, asked)));
+  }
+
+  private record Judged(Optional<StopVerdict> verdict, boolean isFinal) {}
+
+  /** A yes needs proof from after the question. Until that is overdue, its absence is not a no. */
+  private Judged judge(String name, Optional<Endpoint> node, long asked) {
+    TimedView seen = withCurrentVoters().join();
+    Optional<Confirmations> group = confirmations(seen, name);
+    Optional<StopVerdict> likely = group.flatMap(g -> verdict(seen.view(), g, node));
+    if (likely.map(StopVerdict::isNo).orElse(true)) {
+      return new Judged(likely, true);
+    }
+    Optional<StopVerdict> proven =
+        group.flatMap(g -> verdict(seen.view(), g.provenSince(asked - FRESH_MILLIS), node));
+    return new Judged(proven, proven.equals(likely) || clock.getAsLong() >= asked + PROOF_MILLIS);
+  }
+
+  /** Completes when the INFO replies of now no longer count as fresh. */
+  static CompletableFuture<Boolean> afterFreshness() {
+    return new CompletableFuture<Boolean>()
+        .completeOnTimeout(true, FRESH_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  private static Optional<StopVerdict> verdict(
+      SupervisorView view, Confirmations group, Optional<Endpoint> node) {
+    return node.isEmpty()
+        ? Optional.of(StopVerdict.ofAnyServer(view, group))
+        : group
+            .master()
+            .nodes()
+            .filter(known -> known.address().toString().equalsIgnoreCase(node.get().toString()))
+            .findFirst()
+            .map(known -> StopVerdict.of(view, group, known));
   }
 
   private static List<PrimaryView> select(SupervisorView view, Collection<String> names) {
@@ -161,7 +244,11 @@ final class LiveOverview implements Overview, AutoCloseable {
 
   @Override
   public CompletableFuture<Optional<Map<String, Object>>> forecast(String name) {
-    return forecast(name, seen -> WhatIf.of(seen.view(), name, seen.at()).map(ForecastFields::of));
+    return forecast(
+        name,
+        seen ->
+            WhatIf.of(seen.view(), name, evidence(seen.view(), name), seen.at())
+                .map(ForecastFields::of));
   }
 
   private <T> CompletableFuture<T> forecast(String name, Function<TimedView, T> answer) {
@@ -181,7 +268,11 @@ final class LiveOverview implements Overview, AutoCloseable {
         name,
         seen ->
             Optional.ofNullable(seen.view().primaries().get(name))
-                .map(master -> new ZoneLoss(seen.view(), master, zone, seen.at()).fields()));
+                .map(
+                    master ->
+                        new ZoneLoss(
+                                seen.view(), master, zone, evidence(seen.view(), name), seen.at())
+                            .fields()));
   }
 
   @Override

@@ -44,7 +44,7 @@ public final class ClusterFindings {
         Finding finding =
             status.hasMajority()
                 ? Finding.warning("member-down", text, "start it; if it is gone for good")
-                    .withCommand(
+                    .withLastResort(
                         "sentinel cluster force-leave "
                             + RemedyCommands.quote(name.toString())
                             + " "

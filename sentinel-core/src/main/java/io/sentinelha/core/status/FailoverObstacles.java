@@ -9,6 +9,7 @@ import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PeerView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.core.status.Finding.Impact;
+import io.sentinelha.core.whatif.Confirmations;
 import io.sentinelha.quorum.Ballot;
 import io.sentinelha.quorum.view.Report;
 import java.util.ArrayList;
@@ -27,13 +28,38 @@ record FailoverObstacles(
     return new FailoverObstacles(facts, facts.view(), facts.master(), facts.commands()).find();
   }
 
+  /** Whether SENTINEL FAILOVER would be carried out. */
+  static boolean canForce(MasterFacts facts) {
+    return facts.view().checkQuorum(facts.master()).majority()
+        || new FailoverObstacles(facts, facts.view(), facts.master(), facts.commands())
+            .canForceAlone();
+  }
+
   private Optional<Finding> find() {
-    return votes()
+    return neverReached()
+        .or(this::votes)
         .or(this::replicas)
         .or(() -> LosslessFindings.obstacle(master))
         .or(this::permission)
         .or(() -> master.restraint().filter(r -> r.until() > facts.now()).map(this::blocked))
         .map(finding -> finding.causing(Impact.FAILOVER));
+  }
+
+  /** Replicas and supervisors are found through the master, so their absence is a consequence. */
+  private Optional<Finding> neverReached() {
+    if (master.node().infoAt() >= 0 || !master.replicas().isEmpty()) {
+      return Optional.empty();
+    }
+    String refusal = facts.refusal(master.node().address());
+    return Optional.of(
+        Finding.critical(
+            "no-replica",
+            "no replica is known, because the master has not answered this "
+                + "supervisor's INFO yet",
+            refusal.isEmpty()
+                ? "check the address in 'sentinel monitor', and the firewall. If another "
+                    + "server has become the master, name that one"
+                : Rejections.remedy(refusal)));
   }
 
   private Optional<Finding> votes() {
@@ -50,15 +76,8 @@ record FailoverObstacles(
     }
     String usable = "only " + check.usable() + " of the supervisors could lead a failover, ";
     if (check.majority()) {
-      String text = usable + "and the quorum is " + master.settings().quorum() + nonVoters();
-      boolean isTilt =
-          view.tiltSince() >= 0 || master.peers().stream().anyMatch(PeerView::isInTilt);
-      int quorum = Math.min(check.usable(), Ballot.majority(view.voters(master)));
       return Optional.of(
-          isTilt
-              ? Finding.critical("no-quorum", text, "wait until tilt mode ends")
-              : Finding.critical("no-quorum", text, "start more supervisors, or lower the quorum")
-                  .withCommand(commands.set("quorum", quorum)));
+          noQuorum(usable + "and the quorum is " + master.settings().quorum() + nonVoters()));
     }
     boolean isAnyAbstaining =
         view.savingFails() || master.peers().stream().anyMatch(p -> !p.isDown() && !p.votes());
@@ -67,12 +86,53 @@ record FailoverObstacles(
         isAnyAbstaining
             ? "repair the supervisors that cannot vote; their logs name the cause"
             : "start the missing supervisors";
-    return Optional.of(
-        canBeForced() && canForceAlone()
-            ? Finding.critical(
-                    "no-majority", text, remedy + ". To promote a replica without a vote")
-                .withCommand(commands.sentinel("failover"))
-            : Finding.critical("no-majority", text, remedy));
+    return Optional.of(orForced(Finding.critical("no-majority", text, remedy)));
+  }
+
+  /** A lower quorum is advised only down to a majority of three or more, which is still safe. */
+  private Finding noQuorum(String text) {
+    int voters = view.voters(master);
+    if (view.tiltSince() >= 0 || master.peers().stream().anyMatch(PeerView::isInTilt)) {
+      return Finding.critical("no-quorum", text, "wait until tilt mode ends");
+    }
+    String remedy = "start or repair the missing supervisors";
+    if (voters < master.settings().quorum()) {
+      String refusal = facts.refusal(master.node().address());
+      if (!refusal.isEmpty()) {
+        String cause =
+            "the master refuses a command ("
+                + refusal
+                + "), so the supervisors may not find each other: ";
+        return Finding.critical("no-quorum", cause + text, Rejections.remedy(refusal));
+      }
+      if (!master.ignoredHellos().isEmpty()) {
+        String cause = "other supervisors name another master, so they are not counted: ";
+        return Finding.critical(
+            "no-quorum",
+            cause + text,
+            "name the same master in 'sentinel monitor' on every supervisor");
+      }
+      remedy =
+          "start the other supervisors. If they run, check that they monitor this"
+              + " master under the"
+              + " same name and can reach it: they find each other through it";
+    }
+    return voters >= SetupFindings.MIN_SUPERVISORS
+        ? Finding.critical(
+                "no-quorum", text, remedy + ". To let a majority of the " + voters + " decide")
+            .withCommand(commands.set("quorum", Ballot.majority(voters)))
+        : orForced(Finding.critical("no-quorum", text, remedy));
+  }
+
+  private Finding orForced(Finding finding) {
+    return canBeForced() && canForceAlone()
+        ? finding
+            .withRemedy(
+                finding.remedy()
+                    + ". To promote a replica without a vote, and lose the writes that it lacks,"
+                    + " also those that the master may still take behind a partition")
+            .withLastResort(commands.sentinel("failover"))
+        : finding;
   }
 
   /** Whether the engine would carry out a forced failover without votes. */
@@ -125,7 +185,7 @@ record FailoverObstacles(
                   "no-replica",
                   text,
                   "promote a replica regardless, and lose the writes that it lacks")
-              .withCommand(commands.sentinel("failover")));
+              .withLastResort(commands.sentinel("failover")));
     }
     Optional<NodeView> excludedByPriority =
         master.replicas().stream().filter(r -> !r.isDown() && r.priority() == 0).findFirst();
@@ -167,6 +227,14 @@ record FailoverObstacles(
 
   private Finding noneKnown() {
     List<Endpoint> attached = NodeInfo.parse(master.node().infoText()).replicas();
+    if (attached.isEmpty() && (master.node().isDown() || Confirmations.awaitsTerm(master.node()))) {
+      // A new replica would copy a master that may have lost the group's data.
+      return Finding.critical(
+          "no-replica",
+          "no replica is known",
+          "start the group's replicas. If the group has had data, they must have "
+              + "it: add no empty one now");
+    }
     return attached.isEmpty()
         ? Finding.critical(
             "no-replica",
@@ -233,10 +301,13 @@ record FailoverObstacles(
       remedy =
           restraint.isProtective()
               ? "wait, or promote a replica now and lose what it lacks"
-              : "wait, or promote a replica now";
+              : "wait, or promote a replica now and lose the master's last writes";
     }
-    return Finding.warning("paused", text, remedy)
-        .withCommand(commands.sentinel(restraint.subcommand()));
+    Finding finding = Finding.warning("paused", text, remedy);
+    String command = commands.sentinel(restraint.subcommand());
+    return reason.startsWith(Restraint.PAUSED)
+        ? finding.withCommand(command)
+        : finding.withLastResort(command);
   }
 
   private static String listed(Stream<String> reasons) {

@@ -1,5 +1,7 @@
 package io.sentinelha.core.status;
 
+import io.sentinelha.core.whatif.Confirmations;
+import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.Account;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.HelloMessage;
@@ -72,6 +74,26 @@ final class FaultFindings {
           .map(obstacle -> obstacle.withText(consequence(obstacle) + obstacle.text()))
           .ifPresent(found::add);
     }
+    if (found.stream().noneMatch(finding -> finding.severity() == Finding.Severity.CRITICAL)) {
+      unwritableSuccessor().ifPresent(found::add);
+    }
+  }
+
+  /** A guard that the group could never meet after a failover is left to {@link SetupFindings}. */
+  private Optional<Finding> unwritableSuccessor() {
+    Confirmations group = facts.confirmations();
+    return group
+        .successor()
+        .or(() -> group.promotable().findFirst())
+        .filter(next -> !master.isFailingOver() && group.needed(next) < master.replicas().size())
+        .flatMap(next -> group.shortfall(next, master.address()::equals))
+        .map(
+            why ->
+                Finding.critical(
+                        "writes-would-fail",
+                        "clients could not write after a failover: " + why,
+                        "repair those replicas, or wait for their sync; stop no other server until then")
+                    .causing(Impact.FAILOVER));
   }
 
   private String consequence(Finding obstacle) {
@@ -95,6 +117,10 @@ final class FaultFindings {
           ofRunningMaster.map(Finding::text).orElse(down) + "; a failover is under way",
           "wait a moment, then see the result with: " + explain());
     }
+    Optional<NodeView> promoted = SecondMasters.promotedByHand(facts);
+    if (promoted.isPresent() && ofRunningMaster.isEmpty()) {
+      return SecondMasters.outage(facts, promoted.get(), FailoverObstacles.canForce(facts));
+    }
     if (ofRunningMaster.isPresent()) {
       Finding cause = ofRunningMaster.get();
       String text = cause.text() + "; it counts as DOWN and cannot be failed over";
@@ -108,7 +134,7 @@ final class FaultFindings {
         cause.escalated(
             OUTAGE,
             down + " and cannot be failed over: " + cause.text(),
-            "bring the master back, or "));
+            "bring the master back with its data, or "));
   }
 
   private String explain() {
@@ -198,10 +224,7 @@ final class FaultFindings {
                     "supervisor-down",
                     "supervisor " + at + " is down",
                     "start it; if it is gone for good")
-                .withCommand(
-                    facts
-                        .commands()
-                        .sentinel("remove-supervisor", RemedyCommands.quote(at.toString())))
+                .withLastResort(facts.commands().remove("remove-supervisor", at))
             : Finding.warning(
                 "supervisor-down",
                 "supervisor " + at + " is running but rejects its peers (" + refusal + ")",

@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param since on the engine's clock; -1 if unknown
  * @param remedy ends with the command, if there is one
  * @param command a complete shell command that ends the problem
+ * @param isLastResort whether the command gives up data, a copy of it, or a vote
  */
 public record Finding(
     Severity severity,
@@ -21,7 +22,8 @@ public record Finding(
     String text,
     long since,
     String remedy,
-    Optional<String> command) {
+    Optional<String> command,
+    boolean isLastResort) {
 
   static final Comparator<Finding> WORST_FIRST =
       Comparator.comparing(Finding::severity).thenComparing(Finding::impact);
@@ -54,6 +56,19 @@ public record Finding(
     }
   }
 
+  /** The released constructor. */
+  public Finding(
+      Severity severity,
+      Impact impact,
+      String code,
+      String subject,
+      String text,
+      long since,
+      String remedy,
+      Optional<String> command) {
+    this(severity, impact, code, subject, text, since, remedy, command, false);
+  }
+
   public static Finding critical(String code, String text, String remedy) {
     return of(Severity.CRITICAL, code, text, remedy);
   }
@@ -75,35 +90,56 @@ public record Finding(
   }
 
   Finding about(String what) {
-    return new Finding(severity, impact, code, what, text, since, remedy, command);
+    return new Finding(severity, impact, code, what, text, since, remedy, command, isLastResort);
   }
 
   Finding from(long moment) {
-    return new Finding(severity, impact, code, subject, text, moment, remedy, command);
+    return new Finding(
+        severity, impact, code, subject, text, moment, remedy, command, isLastResort);
   }
 
   Finding causing(Impact consequence) {
-    return new Finding(severity, consequence, code, subject, text, since, remedy, command);
+    return new Finding(
+        severity, consequence, code, subject, text, since, remedy, command, isLastResort);
   }
 
   Finding withText(String other) {
-    return new Finding(severity, impact, code, subject, other, since, remedy, command);
+    return new Finding(
+        severity, impact, code, subject, other, since, remedy, command, isLastResort);
   }
 
   /** The new remedy must end with the command, if there is one. */
   Finding withRemedy(String other) {
-    return new Finding(severity, impact, code, subject, text, since, other, command);
+    return new Finding(severity, impact, code, subject, text, since, other, command, isLastResort);
   }
 
   /** Appends the command to the remedy. */
   Finding withCommand(String line) {
+    return withCommand(line, false);
+  }
+
+  private Finding withCommand(String line, boolean isLast) {
     String whole = remedy.isEmpty() ? line : remedy + ": " + line;
-    return new Finding(severity, impact, code, subject, text, since, whole, Optional.of(line));
+    return new Finding(
+        severity, impact, code, subject, text, since, whole, Optional.of(line), isLast);
+  }
+
+  /** Appends a command that gives something up. The remedy must say what. */
+  Finding withLastResort(String line) {
+    return withCommand(line, true);
   }
 
   /** A critical finding that has this one as its cause, and so shares its command. */
   Finding escalated(String otherCode, String otherText, String remedyPrefix) {
     return new Finding(
-        Severity.CRITICAL, impact, otherCode, "", otherText, since, remedyPrefix + remedy, command);
+        Severity.CRITICAL,
+        impact,
+        otherCode,
+        "",
+        otherText,
+        since,
+        remedyPrefix + remedy,
+        command,
+        isLastResort);
   }
 }

@@ -22,6 +22,7 @@ public record HealthVerdict(PrimaryView master, List<Finding> findings) {
     List<Finding> found = new ArrayList<>(FaultFindings.of(facts));
     found.addAll(CertificateFindings.of(facts, facts.observed().network().at()));
     found.addAll(SetupFindings.of(master, facts.view().voters(master), facts.commands()));
+    SetupFindings.tightGuard(facts).ifPresent(found::add);
     found.addAll(ZoneFindings.of(facts.view(), master, facts.commands()));
     found.sort(Finding.WORST_FIRST);
     return new HealthVerdict(master, List.copyOf(found));
@@ -40,6 +41,11 @@ public record HealthVerdict(PrimaryView master, List<Finding> findings) {
   public boolean isFailoverPossible() {
     return !has(FaultFindings.OUTAGE)
         && findings.stream().noneMatch(f -> f.impact() == Impact.FAILOVER);
+  }
+
+  /** A guard that needs every replica is no fault, but it stops writes after any failover. */
+  boolean isWritableAfterFailover() {
+    return isFailoverPossible() && !has(SetupFindings.GUARD_TIGHT);
   }
 
   /** Whether there is a finding with this code. */

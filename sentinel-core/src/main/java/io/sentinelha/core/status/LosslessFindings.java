@@ -4,6 +4,7 @@ import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.quorum.view.Member;
+import io.sentinelha.quorum.view.ReplicaSet;
 import io.sentinelha.quorum.view.Report;
 import io.sentinelha.quorum.view.Term;
 import io.sentinelha.quorum.view.View;
@@ -38,7 +39,7 @@ final class LosslessFindings {
                           .collect(Collectors.joining(", ")),
                   "start the members and supervisors that are down; a new replica cannot replace"
                       + " them. To proceed without those servers, which may lose writes")
-              .withCommand(commands.sentinel("failover")));
+              .withLastResort(commands.sentinel("failover")));
     }
     if (!primary.isFailingOver()
         && primary.node().infoText().contains("replication_awaits_term:1")) {
@@ -46,7 +47,9 @@ final class LosslessFindings {
           Finding.critical(
               "no-term",
               "the master has sync-requires-term, and confirms no write until supervisors elect it",
-              "set write-safety lossless on every supervisor, and let all replicas connect"));
+              "if the group has had data, start its other servers with that data, and"
+                  + " add no empty one. If it is new, set write-safety lossless on every "
+                  + "supervisor, and let all replicas connect"));
     }
     if (!primary.settings().isLossless() || primary.isFailingOver()) {
       return Optional.empty();
@@ -59,7 +62,7 @@ final class LosslessFindings {
                         "no-term",
                         "the master confirms no write until a view change has confirmed it",
                         "start the servers and supervisors that are down. To proceed without those servers, which may lose writes")
-                    .withCommand(commands.sentinel("failover")));
+                    .withLastResort(commands.sentinel("failover")));
   }
 
   /** Present if a change of the replica set waits for members, and all writes wait with it. */
@@ -113,9 +116,30 @@ final class LosslessFindings {
                     "without the master, too few of the "
                         + set.members().size()
                         + " servers could prove that they have every acknowledged write",
-                    master.replicas().stream().anyMatch(NodeView::isDown)
-                        ? "start the replicas that are down, or add one"
-                        : "add a replica, and wait until it has caught up"));
+                    restoreMembers(master, set)));
+  }
+
+  /** A new server has none of the writes, so it helps only while the master can admit it. */
+  private static String restoreMembers(PrimaryView master, ReplicaSet set) {
+    String down =
+        master.replicas().stream()
+            .filter(NodeView::isDown)
+            .map(replica -> replica.address().toString())
+            .collect(Collectors.joining(" and "));
+    boolean isLeading =
+        !master.node().isDown() && report(master.node()).filter(Report::leading).isPresent();
+    if (!isLeading) {
+      return "start %s with %s data. An empty server cannot take the place of a member now"
+          .formatted(
+              down.isEmpty() ? "the missing members" : down,
+              down.isEmpty() || down.contains(" ") ? "their" : "its");
+    }
+    if (!down.isEmpty()) {
+      return "start " + down + ", and stop no other server until then";
+    }
+    return set.members().size() <= 2 * set.syncReplicas()
+        ? "add a replica, and wait until it has caught up"
+        : "wait until all members have caught up, and stop no server until then";
   }
 
   private static Report asPromise(Report last) {

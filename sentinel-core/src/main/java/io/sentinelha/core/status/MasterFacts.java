@@ -3,13 +3,23 @@ package io.sentinelha.core.status;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.core.whatif.Confirmations;
 
 /**
  * Everything from which one master's health is judged.
  *
  * @param now on the engine's clock
  */
-record MasterFacts(SupervisorView view, PrimaryView master, long now, Observations observed) {
+record MasterFacts(
+    SupervisorView view,
+    PrimaryView master,
+    long now,
+    Observations observed,
+    Confirmations confirmations) {
+
+  MasterFacts(SupervisorView view, PrimaryView master, long now, Observations observed) {
+    this(view, master, now, observed, new Confirmations(master, observed.evidence(), now));
+  }
 
   RemedyCommands commands() {
     return new RemedyCommands(master.name(), master.settings().auth(), observed);

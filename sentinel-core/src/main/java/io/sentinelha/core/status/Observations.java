@@ -1,5 +1,7 @@
 package io.sentinelha.core.status;
 
+import io.sentinelha.core.whatif.Confirmations;
+import io.sentinelha.core.engine.model.OffsetLog;
 import io.sentinelha.core.engine.Endpoint;
 import java.time.Duration;
 import java.time.Instant;
@@ -14,10 +16,11 @@ import java.util.function.Function;
  * @param connection the options with which the command line reaches this supervisor
  * @param nodesUseTls whether it connects to data nodes with TLS
  * @param refusals the current error of each node or peer that refuses it
- * @param minReplicas {@code min-replicas-to-write} as configured on masters
+ * @param minReplicas {@code min-replicas-to-write} as configured on the nodes
  * @param lastSwitch the last change of master, by the master's name
  * @param findings about the process, its machine and its cluster
  * @param network what new connections to the nodes and peers meet
+ * @param offsets the recent offsets of each master, by its name
  */
 public record Observations(
     String connection,
@@ -26,7 +29,8 @@ public record Observations(
     Map<Endpoint, Integer> minReplicas,
     Function<String, Optional<Switch>> lastSwitch,
     List<Finding> findings,
-    Network network) {
+    Network network,
+    Map<String, OffsetLog> offsets) {
 
   public static final Observations NONE =
       new Observations("", false, Map.of(), Map.of(), name -> Optional.empty(), List.of());
@@ -40,6 +44,27 @@ public record Observations(
       Function<String, Optional<Switch>> lastSwitch,
       List<Finding> findings) {
     this(connection, nodesUseTls, refusals, minReplicas, lastSwitch, findings, Network.UNKNOWN);
+  }
+
+  /** The constructor of release 1.1.0. */
+  public Observations(
+      String connection,
+      boolean nodesUseTls,
+      Map<Endpoint, String> refusals,
+      Map<Endpoint, Integer> minReplicas,
+      Function<String, Optional<Switch>> lastSwitch,
+      List<Finding> findings,
+      Network network) {
+    this(connection, nodesUseTls, refusals, minReplicas, lastSwitch, findings, network, Map.of());
+  }
+
+  /** A copy with what is known about the replicas' confirmations. */
+  public Observations with(Confirmations.Evidence evidence) {
+    return new Observations(connection, nodesUseTls, refusals, evidence.minReplicas(), lastSwitch, findings, network, evidence.offsets());
+  }
+
+  Confirmations.Evidence evidence() {
+    return new Confirmations.Evidence(offsets, minReplicas);
   }
 
   /**

@@ -1,6 +1,8 @@
 package io.sentinelha.core.status;
 
+import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.SupervisorView;
+import io.sentinelha.core.whatif.StopVerdict;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +30,14 @@ public interface Overview {
   /** The same for the loss of a zone; empty also from an implementation that knows no zones. */
   default CompletableFuture<Optional<Map<String, Object>>> forecastZoneLoss(
       String name, String zone) {
+    return CompletableFuture.completedFuture(Optional.empty());
+  }
+
+  /**
+   * Whether a node could stop now, or without one, whether any could. It waits a few seconds at
+   * most for the replicas to confirm the latest writes. Empty if the master or the node is unknown.
+   */
+  default CompletableFuture<Optional<StopVerdict>> canStop(String name, Optional<Endpoint> node) {
     return CompletableFuture.completedFuture(Optional.empty());
   }
 

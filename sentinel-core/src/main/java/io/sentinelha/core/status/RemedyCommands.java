@@ -37,6 +37,11 @@ public record RemedyCommands(String name, Credentials nodeLogin, Observations ob
     return String.join(" ", line).strip();
   }
 
+  /** Makes all supervisors forget a replica or a supervisor. */
+  String remove(String subcommand, Endpoint member) {
+    return sentinel(subcommand, quote(member.toString()));
+  }
+
   /** Changes a setting of this master on all its supervisors. */
   String set(String setting, Object value) {
     return sentinel("set --all", setting, value.toString());

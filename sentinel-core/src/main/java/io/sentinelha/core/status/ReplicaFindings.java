@@ -6,6 +6,7 @@ import io.sentinelha.core.engine.LeftAlone;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.core.whatif.Confirmations;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -23,7 +24,13 @@ final class ReplicaFindings {
     } else if (master.leftAlone().containsKey(replica.address())) {
       found = Optional.of(leftAlone(facts, replica, master.leftAlone().get(replica.address())));
     } else if (isStable && replica.reportedRole() == Role.PRIMARY) {
-      found = Optional.of(secondMaster(facts, replica).from(replica.reportedRoleSince()));
+      found =
+          Optional.of(SecondMasters.besideMaster(facts, replica).from(replica.reportedRoleSince()));
+    } else if (master.node().isDown() && SecondMasters.includes(facts.confirmations(), replica)) {
+      // The finding about the outage covers a replica that was promoted.
+      found =
+          Optional.of(SecondMasters.withoutData(replica))
+              .filter(any -> !SecondMasters.promotedByHand(facts).equals(Optional.of(replica)));
     } else if (isStable && !RoleChecks.follows(master, replica)) {
       long since = replica.linkDownMillis() > 0 ? replica.infoAt() - replica.linkDownMillis() : -1;
       found = Optional.of(unlinked(facts, replica).from(since));
@@ -37,7 +44,28 @@ final class ReplicaFindings {
                       + " could not run a command or function library of the master, so it lacks data",
                   "see its log for the command, and replace it with a server that supports it"));
     }
-    return found.map(f -> HostNameHints.ofReplica(facts, replica, f).about(replica.address()));
+    return found
+        .map(f -> HostNameHints.ofReplica(facts, replica, f))
+        .or(
+            () ->
+                facts
+                    .confirmations()
+                    .stall(replica)
+                    .filter(any -> isStable)
+                    .map(why -> stalled(replica, why)))
+        .map(f -> f.about(replica.address()));
+  }
+
+  private static Finding stalled(NodeView replica, String why) {
+    String text = "replica " + replica.address() + " is connected, but " + why;
+    return why.equals(Confirmations.CANNOT_SAVE)
+        ? Finding.warning(
+            "replica-save-failed",
+            text,
+            "free space on its disk, but delete none of its data files; or fix the "
+                + "error in its log")
+        : Finding.warning(
+            "replica-behind", text, "wait; if this lasts, check its disk, its CPU and its network");
   }
 
   /** Whether the replica has acknowledged writes since this supervisor marked it as down. */
@@ -59,7 +87,9 @@ final class ReplicaFindings {
     Endpoint at = replica.address();
     Optional<String> refusal = Rejections.of(facts, replica);
     if (refusal.isPresent()) {
-      return Finding.warning(
+      boolean wasMaster = replica.infoAt() >= 0 && replica.reportedRole() == Role.PRIMARY;
+      return Finding.of(
+          wasMaster ? Finding.Severity.CRITICAL : Finding.Severity.WARNING,
           "replica-down",
           "%s is running but rejects the supervisors (%s); if it is a former master, it still accepts writes"
               .formatted(at, refusal.get()),
@@ -82,12 +112,12 @@ final class ReplicaFindings {
             .map(change -> "; it was the master until the failover " + ago(change.age()))
             .orElse("");
     String text = "replica " + at + " is down" + past;
-    if (facts.master().node().isDown()) {
+    if (facts.master().node().isDown() || Confirmations.awaitsTerm(facts.master().node())) {
       // Only a working master would show a removed replica to the supervisors again.
       return Finding.warning("replica-down", text, "start it, so that it can replace the master");
     }
     return Finding.warning("replica-down", text, "start it; if it is gone for good")
-        .withCommand(remove(facts, replica));
+        .withLastResort(remove(facts, replica));
   }
 
   private static String ago(Duration age) {
@@ -102,29 +132,26 @@ final class ReplicaFindings {
     Endpoint master = facts.master().address();
     String text = at + " is not made a replica: " + reason.text();
     String discard = "to erase its data and make it a replica: " + replicaOf(facts, at, master);
+    Finding.Severity severity = Finding.Severity.WARNING;
+    if (SecondMasters.includes(facts.confirmations(), replica)) {
+      severity = Finding.Severity.CRITICAL;
+      text += "; it takes writes besides the master";
+    }
     return reason == LeftAlone.UNRELATED
         ? Finding.warning("left-alone", text, discard + ". To take it out of the group")
-            .withCommand(remove(facts, replica))
-        : Finding.warning(
+            .withLastResort(remove(facts, replica))
+        : Finding.of(
+                severity,
                 "left-alone",
                 text,
                 discard + ". To make it the master, and erase the present master's data")
-            .withCommand(replicaOf(facts, master, at));
+            .withLastResort(replicaOf(facts, master, at));
   }
 
   private static String replicaOf(MasterFacts facts, Endpoint node, Endpoint master) {
     return facts
         .commands()
         .redis(node, "REPLICAOF " + RemedyCommands.quote(master.host()) + " " + master.port());
-  }
-
-  private static Finding secondMaster(MasterFacts facts, NodeView replica) {
-    return Finding.warning(
-            "second-master",
-            replica.address() + " also reports the master role",
-            "stop writing to it: within seconds, or when a pause ends, it becomes a"
-                + " replica and loses those writes. To keep it out of the group")
-        .withCommand(remove(facts, replica));
   }
 
   private static Finding unlinked(MasterFacts facts, NodeView replica) {
@@ -143,7 +170,10 @@ final class ReplicaFindings {
     if (replica.follows().filter(other -> !other.equals(to)).isPresent()) {
 
       return Finding.warning(
-              "replica-unlinked", text, "wait for the supervisors to reconfigure it, or run")
+              "replica-unlinked",
+              text,
+              "wait for the supervisors to reconfigure it. To replace its data with "
+                  + "the master's now")
           .withCommand(replicaOf(facts, replica.address(), to));
     }
     return Finding.warning(
@@ -154,8 +184,6 @@ final class ReplicaFindings {
   }
 
   private static String remove(MasterFacts facts, NodeView replica) {
-    return facts
-        .commands()
-        .sentinel("remove-replica", RemedyCommands.quote(replica.address().toString()));
+    return facts.commands().remove("remove-replica", replica.address());
   }
 }

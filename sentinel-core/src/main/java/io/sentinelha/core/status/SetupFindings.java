@@ -1,5 +1,7 @@
 package io.sentinelha.core.status;
 
+import io.sentinelha.core.whatif.Confirmations;
+import java.util.Optional;
 import io.sentinelha.core.engine.Guard;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
@@ -11,7 +13,8 @@ import java.util.stream.Collectors;
 /** Finds weaknesses in a group's quorum, replicas and guard that would matter in a failure. */
 final class SetupFindings {
 
-  private static final int MIN_SUPERVISORS = 3;
+  static final String GUARD_TIGHT = "guard-tight";
+  static final int MIN_SUPERVISORS = 3;
 
   private SetupFindings() {}
 
@@ -116,17 +119,6 @@ final class SetupFindings {
       }
       return;
     }
-    if (guard.minReplicas() >= replicas) {
-      found.add(
-          Finding.advice(
-              "guard-tight",
-              "the guard needs "
-                  + guard.minReplicas()
-                  + " of "
-                  + replicas
-                  + " replicas: after a failover the new master refuses writes",
-              "add a replica, or lower min-replicas-to-write"));
-    }
     if (!guard.isSynchronous() && guard.maxLagSeconds() * 1_000L > downAfter) {
       found.add(
           Finding.advice(
@@ -138,5 +130,15 @@ final class SetupFindings {
                   + " ms",
               "lower min-replicas-max-lag, or raise down-after-milliseconds"));
     }
+  }
+
+  /** The guard is the supervisors', or else the min-replicas-to-write of the next master. */
+  static Optional<Finding> tightGuard(MasterFacts facts) {
+    Confirmations group = facts.confirmations();
+    int needed = group.needed(group.successor().orElse(facts.master().node()));
+    int replicas = facts.master().replicas().size();
+    String text = "the guard needs %s of %s replicas: after a failover the new master refuses writes".formatted(needed, replicas);
+    String remedy = "while the master takes writes, add a replica. A lower min-replicas-to-write would keep fewer copies of each write";
+    return Optional.of(Finding.advice(GUARD_TIGHT, text, remedy)).filter(any -> needed > 0 && needed >= replicas);
   }
 }

@@ -11,6 +11,8 @@ import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PeerView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.core.whatif.Confirmations;
+import io.sentinelha.core.whatif.StopVerdict;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -19,12 +21,18 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Renders one supervisor's status as JSON. The keys are a public API. */
-public record StatusJson(SupervisorView view, long now) {
+public record StatusJson(SupervisorView view, long now, Confirmations.Evidence evidence) {
 
   /** Renders a report; {@code wallMillis} is the time of day. */
   public static String of(HealthReport report, String version, long wallMillis) {
+    return of(report, Confirmations.Evidence.NONE, version, wallMillis);
+  }
+
+  /** The same, with what else is known about the replicas' confirmations. */
+  public static String of(
+      HealthReport report, Confirmations.Evidence evidence, String version, long wallMillis) {
     SupervisorView view = report.view();
-    StatusJson status = new StatusJson(view, report.now());
+    StatusJson status = new StatusJson(view, report.now(), evidence);
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("apiVersion", "v1").put("kind", "SupervisorStatus");
     json.put("id", view.myId()).put("version", version).put("connection", report.connection());
@@ -56,6 +64,7 @@ public record StatusJson(SupervisorView view, long now) {
         .put("severity", verdict.cause().map(cause -> wireName(cause.severity())).orElse("ok"))
         .put("writable", verdict.isWritable())
         .put("failoverPossible", verdict.isFailoverPossible())
+        .put("writableAfterFailover", verdict.isWritableAfterFailover())
         .put("rank", verdict.rank())
         .put("cause", verdict.cause().map(Finding::code).orElse(null));
     findings(json, verdict.findings());
@@ -91,6 +100,7 @@ public record StatusJson(SupervisorView view, long now) {
   }
 
   private void nodes(ArrayNode json, PrimaryView master) {
+    Confirmations group = new Confirmations(master, evidence, now);
     Map<Endpoint, Long> lags = RoleChecks.lags(master);
     List<NodeView> all = new ArrayList<>(master.replicas());
     all.add(master.node());
@@ -100,6 +110,7 @@ public record StatusJson(SupervisorView view, long now) {
     for (NodeView node : all) {
       boolean isMaster = node.address().equals(master.address());
       String linked = isMaster || RoleChecks.follows(master, node) ? "ok" : "unlinked";
+      StopVerdict stop = StopVerdict.of(view, group, node);
       json.addObject()
           .put("address", node.address().toString())
           .put("zone", orNull(master.zoneOf(node.address())))
@@ -108,6 +119,9 @@ public record StatusJson(SupervisorView view, long now) {
           .put("version", ServerVersion.parse(node.infoText()).map(Object::toString).orElse(null))
           .put("lagBytes", lags.get(node.address()))
           .put("priority", node.priority())
+          .put("secondMaster", SecondMasters.includes(group, node))
+          .put("canStop", stop.answer().wireName())
+          .put("canStopReason", stop.reason())
           .put("reportAgeMillis", age(node.infoAt()));
     }
   }
@@ -137,7 +151,8 @@ public record StatusJson(SupervisorView view, long now) {
                 .put("forMillis", age(finding.since()))
                 .put("rank", finding.impact().rank)
                 .put("remedy", finding.remedy())
-                .put("command", finding.command().orElse(null)));
+                .put("command", finding.command().orElse(null))
+                .put("lastResort", finding.isLastResort()));
   }
 
   private static @Nullable String orNull(String zone) {

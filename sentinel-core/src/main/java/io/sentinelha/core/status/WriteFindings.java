@@ -7,6 +7,7 @@ import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.core.status.Finding.Impact;
+import io.sentinelha.core.whatif.Confirmations;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -57,7 +58,7 @@ record WriteFindings(
             awaited().or(this::noTerm),
             appendFailed(),
             outOfMemory(),
-            tooFewReplicas().or(() -> LosslessFindings.stalledChange(master)),
+            unconfirmed().or(this::tooFewReplicas).or(() -> LosslessFindings.stalledChange(master)),
             tooManyClients())
         .flatMap(Optional::stream)
         .toList();
@@ -90,8 +91,9 @@ record WriteFindings(
                 "master-unreachable",
                 "master %s does not answer; it is marked as down after %s ms"
                     .formatted(node.address(), master.settings().downAfterMillis()),
-                "bring the master back, or wait for the failover. To fail over now")
-            .withCommand(commands.sentinel("failover"))
+                "bring the master back, or wait for the failover. To fail over now, and"
+                    + " lose the writes that no replica has")
+            .withLastResort(commands.sentinel("failover"))
             .from(link.lastValidReply());
     return Optional.of(HostNameHints.ofUnreachable(facts, node.address(), finding));
   }
@@ -113,7 +115,9 @@ record WriteFindings(
     boolean isInGroup =
         master.replicas().stream().anyMatch(r -> node.follows().equals(Optional.of(r.address())));
     // Detaching it from a live master creates a second master, which is right only after an import.
-    String remedy = "if it should be the master";
+    String remedy =
+        "if it should be the master, check that it still has the data, because "
+            + "the replicas will copy it. Then run";
     if (node.replicationUp()) {
       remedy =
           "if that is the master, name "
@@ -142,7 +146,7 @@ record WriteFindings(
                             + " had",
                         "start that replica; if it is not listed here, run REPLICAOF NO ONE on it and"
                             + " monitor it instead. To give up the missing data")
-                    .withCommand(commands.redis(node.address(), "REPLICAOF NO ONE")));
+                    .withLastResort(commands.redis(node.address(), "REPLICAOF NO ONE")));
   }
 
   private Optional<Finding> appendFailed() {
@@ -152,15 +156,17 @@ record WriteFindings(
   static Finding saveFailed(MasterFacts facts, boolean isAof) {
     Endpoint at = facts.master().node().address();
     String text = "master " + at + " refuses writes: it cannot save its ";
-    String repair = "free space on its disk, or fix the error in its log";
+    String repair =
+        "free space on its disk, but delete none of its data files; or fix the "
+            + "error in its log";
     Finding finding =
         isAof
             ? Finding.critical("save-failed", text + "append-only file", repair)
             : Finding.critical(
                     "save-failed",
                     text + "snapshot",
-                    repair + ". To accept writes without snapshots")
-                .withCommand(
+                    repair + ". To accept writes that a restart would lose")
+                .withLastResort(
                     facts.commands().redis(at, "CONFIG SET stop-writes-on-bgsave-error no"));
     return finding.causing(Impact.WRITES);
   }
@@ -199,23 +205,44 @@ record WriteFindings(
         : policy.startsWith("allkeys-") && node.keys().orElse(1) > 0;
   }
 
+  /** Such replicas stay connected, so the master counts them as good and lets every write wait. */
+  private Optional<Finding> unconfirmed() {
+    Confirmations group = facts.confirmations();
+    boolean isStalled = master.replicas().stream().anyMatch(r -> group.stall(r).isPresent());
+    if (!group.isSynchronous()
+        || !isStalled
+        || master.isFailingOver()
+        || appendFailed().isPresent()) {
+      return Optional.empty();
+    }
+    return group
+        .shortfall(node, any -> false)
+        .map(
+            why ->
+                Finding.critical(
+                    "writes-unconfirmed",
+                    "no write is confirmed: " + why,
+                    "repair those replicas, as their own findings say, and keep the master running"));
+  }
+
   /** A master reports good replicas only while min-replicas-to-write is on, so it needs one. */
   private Optional<Finding> tooFewReplicas() {
     int good = node.goodReplicas();
     Guard guard = master.settings().enforcedGuard();
-    int needed =
-        guard.isOn()
-            ? guard.minReplicas()
-            : facts.observed().minReplicas().getOrDefault(node.address(), 1);
+    int needed = facts.confirmations().needed(node);
     if (good < 0 || good >= needed) {
       return Optional.empty();
     }
     String text =
         "the master refuses writes: too few replicas keep up (%s, and min-replicas-to-write is %s)"
-            .formatted(good, needed);
+                .formatted(good, needed)
+            + facts.confirmations().listed(master.replicas());
     if (master.settings().isLossless()) {
       return Optional.of(
-          Finding.critical("writes-refused", text, "bring a replica back, or add one"));
+          Finding.critical(
+              "writes-refused",
+              text,
+              "bring a replica back with its data, and keep the master running"));
     }
     String command = commands.redis(node.address(), "CONFIG SET min-replicas-to-write " + good);
     if (guard.isOn()) {
@@ -227,8 +254,11 @@ record WriteFindings(
     }
     return Optional.of(
         Finding.critical(
-                "writes-refused", text, "bring a replica back. To accept writes with fewer copies")
-            .withCommand(command));
+                "writes-refused",
+                text,
+                "bring a replica back. To accept writes with fewer copies, which a "
+                    + "failure of the master can then lose")
+            .withLastResort(command));
   }
 
   private Optional<Finding> tooManyClients() {

@@ -6,6 +6,7 @@ import io.sentinelha.core.engine.Restraint;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * The result of what-if: what would happen if a master failed now, as one supervisor sees it.
@@ -19,6 +20,7 @@ import java.util.Optional;
  * @param obstacle what would hold back the failover; its time counts from now
  * @param peers the other supervisors, in the order of discovery
  * @param replicas the selection result for each, in the order of discovery
+ * @param refusal why clients could not write afterwards; empty unless that is the outcome
  */
 public record Forecast(
     PrimaryView master,
@@ -30,7 +32,8 @@ public record Forecast(
     long tiltMillis,
     Optional<Restraint> obstacle,
     List<PeerForecast> peers,
-    List<ReplicaForecast> replicas) {
+    List<ReplicaForecast> replicas,
+    String refusal) {
 
   public Forecast {
     peers = List.copyOf(peers);
@@ -47,9 +50,9 @@ public record Forecast(
     PAUSED("paused"),
     UNDER_WAY("under-way"),
     UNSAFE("unsafe"),
+    WRITES_REFUSED("writes-refused"),
     // Only after the loss of a zone:
     MASTER_STAYS("master-stays"),
-    WRITES_REFUSED("writes-refused"),
     ZONE_UNKNOWN("zone-unknown");
 
     private final String wireName;
@@ -90,7 +93,38 @@ public record Forecast(
 
   /** Whether a replica would take over. */
   public boolean isFailover() {
-    return outcome == Outcome.PROMOTION;
+    return outcome == Outcome.PROMOTION
+        || (outcome == Outcome.WRITES_REFUSED && best().isPresent());
+  }
+
+  /**
+   * The same forecast, unless the master that it ends with could not take writes.
+   *
+   * @param isLost which nodes fail
+   */
+  public Forecast checkingWrites(Confirmations group, Predicate<Endpoint> isLost) {
+    Optional<Endpoint> writer =
+        outcome == Outcome.MASTER_STAYS ? Optional.of(master.address()) : promoted();
+    return master
+        .nodes()
+        .filter(node -> writer.equals(Optional.of(node.address())))
+        .findFirst()
+        .flatMap(node -> group.shortfall(node, isLost))
+        .map(
+            why ->
+                new Forecast(
+                    master,
+                    Outcome.WRITES_REFUSED,
+                    agreeing,
+                    voters,
+                    votes,
+                    needed,
+                    tiltMillis,
+                    obstacle,
+                    peers,
+                    replicas,
+                    why))
+        .orElse(this);
   }
 
   /** The replica that would take over; empty when none would. */
@@ -130,7 +164,8 @@ public record Forecast(
           best()
                   .map(to -> "would be failed over to " + to + ", which")
                   .orElse("would stay the master, but")
-              + " would REFUSE writes: too few replicas would be left";
+              + " would REFUSE writes: "
+              + refusal;
       case ZONE_UNKNOWN -> "is in no known zone: set availability-zone on it, or node-zones";
     };
   }

@@ -37,9 +37,9 @@ public final class ForecastFields {
         all,
         "obstacle-command",
         f.obstacle().map(o -> "sentinel " + o.subcommand() + " " + master.name()).orElse(""));
-    boolean promotes = f.isFailover() || f.outcome() == Forecast.Outcome.WRITES_REFUSED;
+
     all.put("sentinels", f.peers().stream().map(ForecastFields::peer).toList());
-    all.put("replicas", f.replicas().stream().map(r -> replica(r, promotes)).toList());
+    all.put("replicas", f.replicas().stream().map(r -> replica(r, f.isFailover())).toList());
     return all;
   }
 

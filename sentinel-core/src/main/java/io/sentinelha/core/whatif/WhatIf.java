@@ -32,12 +32,17 @@ public final class WhatIf {
    * @return empty if no master has this name
    */
   public static Optional<Forecast> of(SupervisorView view, String name, long now) {
+    return of(view, name, Confirmations.Evidence.NONE, now);
+  }
+
+  /** The same, with what else is known about the replicas' confirmations. */
+  public static Optional<Forecast> of(SupervisorView view, String name, Confirmations.Evidence evidence, long now) {
     return Optional.ofNullable(view.primaries().get(name))
         .map(
             master ->
                 master.isFailingOver()
                     ? underWay(view, master)
-                    : forecast(view, master, Set.of(), now));
+                    : forecast(view, master, Set.of(), now).checkingWrites(new Confirmations(master, evidence, now), master.address()::equals));
   }
 
   static Forecast underWay(SupervisorView view, PrimaryView master) {
@@ -65,8 +70,7 @@ public final class WhatIf {
         needed(view, master),
         0,
         Optional.empty(),
-        peers,
-        List.of());
+        peers, List.of(), "");
   }
 
   static Forecast forecast(SupervisorView view, PrimaryView master, Set<Endpoint> lost, long now) {
@@ -88,7 +92,7 @@ public final class WhatIf {
         tiltMillis(view, now),
         end.obstacle(),
         peers,
-        inOrderOf(master, end.verdicts(), now));
+        inOrderOf(master, end.verdicts(), now), "");
   }
 
   private static Outcome outcome(

@@ -24,7 +24,17 @@ import java.util.stream.Stream;
  *
  * @param now the current time on the engine's clock
  */
-public record ZoneLoss(SupervisorView view, PrimaryView master, String zone, long now) {
+public record ZoneLoss(
+    SupervisorView view,
+    PrimaryView master,
+    String zone,
+    Confirmations.Evidence evidence,
+    long now) {
+
+  /** From the engine's view alone. */
+  public ZoneLoss(SupervisorView view, PrimaryView master, String zone, long now) {
+    this(view, master, zone, Confirmations.Evidence.NONE, now);
+  }
 
   /** The forecast as in {@link ForecastFields}, with the fields about zones. */
   public Map<String, Object> fields() {
@@ -37,6 +47,10 @@ public record ZoneLoss(SupervisorView view, PrimaryView master, String zone, lon
   }
 
   public Forecast forecast() {
+    return ofRoles().checkingWrites(new Confirmations(master, evidence, now), this::isLost);
+  }
+
+  private Forecast ofRoles() {
     if (master.isFailingOver()) {
       return WhatIf.underWay(view, master);
     }
@@ -44,8 +58,7 @@ public record ZoneLoss(SupervisorView view, PrimaryView master, String zone, lon
       return withoutFailover(Outcome.ZONE_UNKNOWN);
     }
     if (!isLost(master.address()) && !master.node().isDown()) {
-      boolean writable = isWritable(master.node(), survivors().filter(NodeView::replicationUp));
-      return withoutFailover(writable ? Outcome.MASTER_STAYS : Outcome.WRITES_REFUSED);
+      return withoutFailover(Outcome.MASTER_STAYS);
     }
     Set<Endpoint> lost = new HashSet<>(master.zones().keySet());
     lost.removeIf(address -> !isLost(address));
@@ -58,7 +71,7 @@ public record ZoneLoss(SupervisorView view, PrimaryView master, String zone, lon
     Forecast f = WhatIf.forecast(view, master, lost, now);
     return new Forecast(
         master,
-        outcome(f),
+        f.outcome(),
         f.agreeing(),
         f.voters(),
         f.votes(),
@@ -66,23 +79,8 @@ public record ZoneLoss(SupervisorView view, PrimaryView master, String zone, lon
         isSelfLost() ? 0 : f.tiltMillis(),
         f.obstacle(),
         f.peers().stream().map(peer -> describe(peer, played, f.votes() > 0)).toList(),
-        f.replicas().stream().map(this::describe).toList());
-  }
-
-  private Outcome outcome(Forecast forecast) {
-    boolean refuses =
-        survivors()
-            .filter(node -> forecast.promoted().equals(Optional.of(node.address())))
-            .anyMatch(
-                candidate ->
-                    !isWritable(candidate, survivors().filter(node -> !node.equals(candidate))));
-    return refuses ? Outcome.WRITES_REFUSED : forecast.outcome();
-  }
-
-  /** INFO shows that a server has a min-replicas-to-write of its own, but not the number. */
-  private boolean isWritable(NodeView candidate, Stream<NodeView> replicas) {
-    int own = candidate.goodReplicas() >= 0 ? 1 : 0;
-    return replicas.count() >= Math.max(own, master.settings().enforcedGuard().minReplicas());
+        f.replicas().stream().map(this::describe).toList(),
+        "");
   }
 
   /** The votes are those that would be left for a later failover. */
@@ -110,10 +108,6 @@ public record ZoneLoss(SupervisorView view, PrimaryView master, String zone, lon
             replica.priority(),
             replica.offset())
         : replica;
-  }
-
-  private Stream<NodeView> survivors() {
-    return master.replicas().stream().filter(r -> survives(r.address(), r.link(), r.isDown()));
   }
 
   private Stream<PeerView> survivingVoters() {

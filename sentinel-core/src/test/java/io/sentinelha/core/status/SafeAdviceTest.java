@@ -1,0 +1,81 @@
+package io.sentinelha.core.status;
+
+import static io.sentinelha.core.status.GroupOfThree.FIRST;
+import static io.sentinelha.core.status.GroupOfThree.MASTER;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sentinelha.core.engine.machine.EngineFixture;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The first finding names the cause, and its remedy does not endanger data. */
+final class SafeAdviceTest {
+
+  private static Finding cause(MasterFacts facts) {
+    return HealthVerdict.of(facts).cause().orElseThrow();
+  }
+
+  @Test
+  void aMasterThatNeverAnsweredIsNotBlamedOnTheQuorum() {
+    EngineFixture engine = EngineFixture.fresh().alone();
+    engine.advance(5_000);
+
+    Finding cause =
+        cause(new MasterFacts(engine.view(), engine.master(), engine.now(), Observations.NONE));
+
+    assertThat(cause.text()).contains("has not answered this supervisor");
+    assertThat(cause.remedy()).contains("sentinel monitor").doesNotContain("quorum");
+  }
+
+  @Test
+  void aLoneSupervisorIsNotToldToLowerItsQuorum() {
+    Finding cause = cause(new GroupOfThree("none").set("quorum", "2").facts());
+
+    assertThat(cause.code()).isEqualTo("no-quorum");
+    assertThat(cause.remedy()).startsWith("start the other supervisors");
+    assertThat(cause.command()).isEmpty();
+  }
+
+  @Test
+  void refusedHellosAreNamedAsTheCauseOfAMissingQuorum() {
+    MasterFacts group = new GroupOfThree("none").set("quorum", "2").facts();
+    Observations observed =
+        new Observations(
+            "",
+            false,
+            Map.of(MASTER, "NOPERM no permission for 'publish'"),
+            Map.of(),
+            name -> Optional.empty(),
+            List.of());
+
+    Finding cause = cause(new MasterFacts(group.view(), group.master(), group.now(), observed));
+
+    assertThat(cause.text()).contains("NOPERM");
+    assertThat(cause.remedy()).contains("ACL SETUSER");
+  }
+
+  @Test
+  void aLosslessOutageAsksForTheMembersAndNotForANewReplica() {
+    GroupOfThree group = new GroupOfThree("lossless");
+    assertThat(HealthVerdict.of(group.facts()).cause()).isEmpty();
+    group.engine.advance(60_000);
+
+    assertThat(LosslessFindings.obstacle(group.engine.master()).orElseThrow().remedy())
+        .contains("start " + FIRST, "their data")
+        .doesNotContain("add");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"role:master, CRITICAL", "role:master min_slaves_good_slaves:0, WARNING"})
+  void aSecondMasterIsCriticalIfItTakesWrites(String fields, Finding.Severity severity) {
+    MasterFacts facts = new GroupOfThree("none").with(FIRST, fields).facts();
+
+    assertThat(cause(facts))
+        .returns("second-master", Finding::code)
+        .returns(severity, Finding::severity);
+  }
+}
