@@ -12,6 +12,7 @@ import io.sentinelha.cli.control.ResetCommand;
 import io.sentinelha.cli.control.ResumeCommand;
 import io.sentinelha.cli.control.SetCommand;
 import io.sentinelha.cli.control.SwitchoverCommand;
+import io.sentinelha.cli.control.WaitCommand;
 import io.sentinelha.cli.demo.DemoCommand;
 import io.sentinelha.cli.init.InitCommand;
 import io.sentinelha.cli.query.CheckQuorumCommand;
@@ -58,7 +59,8 @@ import picocli.CommandLine.ParseResult;
       "2:invalid command line",
       "3:no master with that name is monitored",
       "4:the supervisor cannot be reached",
-      "5:a master is down or could not be failed over (status, doctor, what-if)",
+      "5:writes fail, or would after a failure or a stop (status, doctor, "
+          + "what-if, wait, prestop)",
       "6:a less urgent problem was found (status, doctor, switchover, failover)",
       "7:authentication failed, or the user lacks a permission",
       "8:the master was changed, but a node does not replicate from it (switchover)",
@@ -90,6 +92,7 @@ import picocli.CommandLine.ParseResult;
       SwitchoverCommand.class,
       FailoverCommand.class,
       PrestopCommand.class,
+      WaitCommand.class,
       PauseCommand.class,
       ResumeCommand.class,
       MonitorCommand.class,

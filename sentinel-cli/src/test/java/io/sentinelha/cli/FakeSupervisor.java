@@ -21,6 +21,15 @@ final class FakeSupervisor implements AutoCloseable {
   /** A master that does not report again after a switchover. */
   static final String HANGING = "hanging";
 
+  /** A replica without which writes would stop. */
+  static final String NEEDED_REPLICA = "127.0.0.1:6381";
+
+  private static final String STATUS =
+      """
+      {"masters":[{"name":"orders","address":"127.0.0.1:6379","nodes":[
+        {"address":"127.0.0.1:6379","canStop":"yes"},{"address":"127.0.0.1:6381","canStop":"no"}]}]}
+      """;
+
   private static final List<String> MASTER =
       List.of(
           "name",
@@ -159,7 +168,11 @@ final class FakeSupervisor implements AutoCloseable {
     } else if (word.equals("sentinels")) {
       list(reply, past.peers().stream().map(FakeSupervisor::peer).toList());
     } else if (word.equals("status")) {
-      reply.bulk("{\"masters\":[{\"address\":\"127.0.0.1:6379\"}]}");
+      reply.bulk(STATUS);
+    } else if (word.equals("can-stop")) {
+      boolean isNeeded = request.count() > 3 && request.text(3).equals(NEEDED_REPLICA);
+      reply.map(2).bulk("verdict").bulk(isNeeded ? "no" : "yes");
+      reply.bulk("reason").bulk(isNeeded ? "the other replica is down" : "");
     } else if (word.equals("whatif")) {
       forecast(reply);
     } else if (List.of("pause", "resume", "set").contains(word)) {

@@ -108,6 +108,24 @@ final class QueryTest {
   }
 
   @Test
+  void waitAndPrestopFailForAServerThatWritesDependOn() {
+    assertThat(ask("wait", "orders").status()).isZero();
+    assertThat(ask("wait", "orders", "--node", "localhost:6379").out())
+        .contains("127.0.0.1:6379 can stop");
+    assertThat(ask("wait", "orders", "--node", "127.0.0.1:6399").err())
+        .contains("is no node of orders");
+    assertThat(ask("wait", "nosuch").status()).isEqualTo(3);
+
+    for (CliResult refused :
+        List.of(
+            ask("wait", "orders", "--node", FakeSupervisor.NEEDED_REPLICA, "--timeout", "0"),
+            ask("prestop", "--node", FakeSupervisor.NEEDED_REPLICA, "--timeout", "1"))) {
+      assertThat(refused.status()).isEqualTo(5);
+      assertThat(refused.err()).contains("the other replica is down");
+    }
+  }
+
+  @Test
   void prestopPrintsTheSwitchedMastersAsJson() throws Exception {
     ObjectMapper json = new ObjectMapper();
     JsonNode master = json.readTree(ask("prestop", "--node", "127.0.0.1:6379", "--json").out());

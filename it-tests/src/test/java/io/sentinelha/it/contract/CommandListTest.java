@@ -30,6 +30,7 @@ final class CommandListTest {
           "sentinel|history",
           "sentinel|explain",
           "sentinel|whatif",
+          "sentinel|can-stop",
           "sentinel|precheck",
           "sentinel|status",
           "sentinel|cluster",

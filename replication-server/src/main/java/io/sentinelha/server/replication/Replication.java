@@ -153,6 +153,7 @@ public final class Replication implements CommandFamily {
         .on("waitaof", waits::waitForFsync)
         .cron(waits::cron)
         .shutdownDelay(handOver)
+        .info("Replication", handOver::info)
         .beforeStart(synced::applySetting)
         .cron(periodicTasks::cron)
         .cron(synced::check)

@@ -6,6 +6,7 @@ import io.sentinelha.testkit.RawClient;
 import io.sentinelha.testkit.Slow;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.function.ToLongFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -84,6 +85,45 @@ final class ShutdownHandoverTest {
       assertThat(supervisor.receive()).contains(asked(FIRST));
       TestServer.eventually(() -> server.ended == 0);
     }
+  }
+
+  @Test
+  void timeThatASupervisorAsksForIsNotTakenFromTheHandover() throws Exception {
+    try (TestServer server = new TestServer(folder, "--shutdown-timeout", "600");
+        WireReplica replica = replicaOf(server);
+        RawClient supervisor = listener(server)) {
+      hello(server, FIRST);
+      assertThat(supervisor.receive()).contains(FIRST);
+      assertThat(server.line("client pause 600000 write")).isEqualTo("+OK\r\n");
+      server.server().requestEnd();
+      assertThat(supervisor.receive()).contains(asked(FIRST));
+      TestServer.eventually(
+          () -> Long.parseLong(server.info("hand_over_wait_milliseconds")) < 149_900);
+      assertThat(millisAfterPatience(server)).isEqualTo(150_000);
+
+      // In one packet, so that the server cannot take the end of the pause for a refusal.
+      server
+          .client
+          .sendRaw(
+              "CLIENT UNPAUSE\r\nPUBLISH "
+                  + CHANNEL
+                  + " handover-wait,"
+                  + FIRST
+                  + "\r\nCLIENT PAUSE 600000 WRITE\r\n")
+          .expect("+OK\r\n:1\r\n+OK\r\n");
+
+      assertThat(millisAfterPatience(server)).isGreaterThan(150_000);
+      assertThat(replica).isNotNull();
+    }
+  }
+
+  /** How long the handover may still take once the master has stopped granting time. */
+  private static long millisAfterPatience(TestServer server) throws IOException {
+    String info = server.call("INFO");
+    ToLongFunction<String> field =
+        name -> Long.parseLong(info.replaceFirst("(?s).*\n" + name + ":(\\d+).*", "$1"));
+    return field.applyAsLong("shutdown_in_milliseconds")
+        - field.applyAsLong("hand_over_wait_milliseconds");
   }
 
   @Test

@@ -1,18 +1,23 @@
 package io.sentinelha.cli.control;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import io.sentinelha.cli.base.ClientCommand;
 import io.sentinelha.cli.base.CommandFailedException;
+import io.sentinelha.cli.base.ConnectionOptions;
 import io.sentinelha.cli.base.Durations;
 import io.sentinelha.cli.base.EscapingWriter;
+import io.sentinelha.cli.base.JsonReplies;
 import io.sentinelha.cli.base.ResultPrinter;
+import io.sentinelha.core.engine.TextValidator;
 import java.io.PrintWriter;
 import java.io.Writer;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -24,12 +29,16 @@ import picocli.CommandLine.Option;
           + " need not wait for a failover. Use it in a container's stop hook or before a"
           + " package upgrade.",
       "",
-      "If the node is a monitored master, a replica takes over. If it is a replica,"
-          + " nothing happens."
+      "If the node is a monitored master, a replica takes over. Then the "
+          + "command waits until"
+          + " writes no longer depend on the node, as 'sentinel wait' does. A "
+          + "master is switched"
+          + " over even if the replicas are not ready in time, because it may stop regardless."
     },
     exitCodeList = {
       "0:the node can be stopped",
       "1:the switchover failed and the node is still a master; see standard error",
+      "5:the node is not a master, but stopping it may stop writes; see standard error",
     },
     footer = {
       "  sentinel prestop --node 10.0.0.5:6379 -h 10.0.0.11 && systemctl restart redis-server"
@@ -40,7 +49,7 @@ public final class PrestopCommand extends ClientCommand {
       names = "--node",
       paramLabel = "HOST:PORT",
       required = true,
-      description = "The node's address as shown by 'sentinel masters', or a host name for it.")
+      description = "The node's address as shown by 'sentinel status', or a host name for it.")
   private String node = "";
 
   @Option(
@@ -48,59 +57,93 @@ public final class PrestopCommand extends ClientCommand {
       paramLabel = "DURATION",
       converter = Durations.Timeout.class,
       description =
-          "Timeout of each switchover, in milliseconds or as in 5s (default: ${DEFAULT-VALUE}).")
+          "Timeout of each switchover and each wait, in milliseconds or as in 5s "
+              + "(default: ${DEFAULT-VALUE}).")
   private long timeout = 10_000;
 
   @Override
   public Integer call() {
     PrintWriter text =
         new EscapingWriter(target.wantsJson() ? new PrintWriter(Writer.nullWriter()) : out());
-    Predicate<Map<String, String>> isTheNode = isTheNode();
+    NodeName named =
+        NodeName.parse(node)
+            .orElseThrow(() -> usageError("--node must be HOST:PORT: got '" + node + "'"));
     List<String> led =
         target.request("MASTERS").maps().stream()
-            .filter(isTheNode)
+            .filter(
+                master -> named.is(master.getOrDefault("ip", ""), master.getOrDefault("port", "")))
             .map(master -> master.getOrDefault("name", ""))
             .toList();
+    Map<String, String> addresses = addressesWithVerdict(named);
+    Map<String, String> obstacles = new TreeMap<>();
     for (String name : led) {
+      obstacle(name, addresses, StopWait.Verdict::isYesAfterSwitchover)
+          .ifPresent(why -> obstacles.put(name, why));
       SwitchoverCommand.send(target, List.of("SWITCHOVER", name), timeout);
       text.println(name + " has a new master.");
     }
-    if (led.isEmpty()) {
-      text.println(node + " is not a master; nothing to do.");
+    for (String name : addresses.keySet()) {
+      if (!obstacles.containsKey(name)) {
+        obstacle(name, addresses, StopWait.Verdict::isYes)
+            .ifPresent(why -> obstacles.put(name, why));
+      }
     }
     if (target.wantsJson()) {
-      ResultPrinter.json(out(), "Prestop", Map.of("node", node, "switched", led));
+      ResultPrinter.json(
+          out(), "Prestop", Map.of("node", node, "switched", led, "obstacles", obstacles));
     }
-    return 0;
+    obstacles.forEach(
+        (name, why) ->
+            err()
+                .println(
+                    TextValidator.visible(
+                        "stopping " + node + " may stop the writes of " + name + ": " + why)));
+    if (led.isEmpty() && obstacles.isEmpty()) {
+      text.println(node + " is not a master; nothing to do.");
+    }
+    return obstacles.isEmpty() ? 0 : StopWait.CANNOT_STOP;
   }
 
-  /** Fails on a malformed or unresolvable address, rather than report that it is not a master. */
-  private Predicate<Map<String, String>> isTheNode() {
-    int colon = node.lastIndexOf(':');
-    if (colon < 1 || !node.substring(colon + 1).matches("[1-9][0-9]{0,4}")) {
-      throw usageError("--node must be HOST:PORT: got '" + node + "'");
+  /** The node's address in each of its groups, unless the supervisor is too old to judge it. */
+  private Map<String, String> addressesWithVerdict(NodeName named) {
+    JsonNode status =
+        ifPermitted(
+                () ->
+                    JsonReplies.tree(
+                        target
+                            .request(ConnectionOptions.FORECAST_TIMEOUT, List.of("STATUS"))
+                            .text(),
+                        target.address()))
+            .orElse(MissingNode.getInstance());
+    Map<String, String> addresses = new TreeMap<>();
+    for (JsonNode group : status.path("masters")) {
+      if (group.at("/nodes/0").has("canStop")) {
+        named.in(group).ifPresent(address -> addresses.put(group.path("name").asText(), address));
+      }
     }
-    String host = node.substring(0, colon).replace("[", "").replace("]", "");
-    return master ->
-        node.substring(colon + 1).equals(master.get("port"))
-            && isSameHost(host, master.getOrDefault("ip", ""));
+    return addresses;
   }
 
-  private static boolean isSameHost(String named, String host) {
+  /** Why the node's verdict does not pass, after waiting for it. */
+  private Optional<String> obstacle(
+      String name, Map<String, String> addresses, Predicate<StopWait.Verdict> passes) {
+    StopWait wait = new StopWait(target, timeout, err());
+    return Optional.ofNullable(addresses.get(name))
+        .flatMap(at -> ifPermitted(() -> wait.until(() -> wait.ask(name, Optional.of(at)), passes)))
+        .filter(passes.negate())
+        .map(StopWait.Verdict::reason);
+  }
+
+  /** A stop hook whose user may only switch over must still do that. */
+  private <T> Optional<T> ifPermitted(Supplier<T> request) {
     try {
-      return named.equals(host)
-          || !Collections.disjoint(List.of(InetAddress.getAllByName(named)), addresses(host));
-    } catch (UnknownHostException e) {
-      throw new CommandFailedException(
-          "cannot resolve " + named + "; use the address that 'sentinel masters' shows");
-    }
-  }
-
-  private static List<InetAddress> addresses(String host) {
-    try {
-      return List.of(InetAddress.getAllByName(host));
-    } catch (UnknownHostException e) {
-      return List.of(); // Another group's master, whose name does not resolve here.
+      return Optional.of(request.get());
+    } catch (CommandFailedException e) {
+      if (e.status() == CommandFailedException.UNREACHABLE) {
+        throw e;
+      }
+      err().println("warning: not checked whether writes would go on: " + e.text());
+      return Optional.empty();
     }
   }
 }

@@ -53,8 +53,28 @@ final class ReplicationChecks {
     this.before = target.status(name);
     this.oldMaster = before.path("address").asText();
     try (SupervisorConnection session = target.open()) {
-      this.items = PrecheckItem.fetch(session, name);
+      this.items =
+          Stream.concat(PrecheckItem.fetch(session, name).stream(), unwritable(before)).toList();
     }
+  }
+
+  /** The replicas that would refuse all writes as the master. */
+  private static Stream<PrecheckItem> unwritable(JsonNode group) {
+    return group
+        .path("findings")
+        .valueStream()
+        .filter(finding -> finding.path("code").asText().equals("replica-save-failed"))
+        .map(
+            finding -> {
+              String replica = finding.path("subject").asText();
+              return new PrecheckItem(
+                  "save-failed",
+                  replica,
+                  replica,
+                  true,
+                  finding.path("text").asText(),
+                  finding.path("remedy").asText());
+            });
   }
 
   /**

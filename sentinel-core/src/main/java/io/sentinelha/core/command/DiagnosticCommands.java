@@ -1,5 +1,6 @@
 package io.sentinelha.core.command;
 
+import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.QuorumCheck;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.TextValidator;
@@ -19,7 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BiConsumer;
 
-/** SENTINEL STATUS, CKQUORUM, WHATIF, PRECHECK, HISTORY and EXPLAIN, which query the overview. */
+/** The SENTINEL subcommands that query the overview, such as STATUS, WHATIF and HISTORY. */
 record DiagnosticCommands(Overview overview) {
 
   private static final int NAME = 2;
@@ -97,6 +98,25 @@ record DiagnosticCommands(Overview overview) {
         call,
         overview.precheck(InspectionCommands.find(overview.view(), call)),
         (reply, items) -> write(reply, items.stream().map(Precheck.Item::fields).toList()));
+  }
+
+  /** SENTINEL CAN-STOP name [host:port]. */
+  void canStop(CommandCall call) {
+    int count = call.args().count();
+    Optional<Endpoint> node =
+        count == NAME + 2 ? Endpoint.parse(call.args().text(NAME + 1)) : Optional.empty();
+    if (count > NAME + 1 && node.isEmpty()) {
+      throw CommandError.of("ERR syntax error: SENTINEL CAN-STOP <name> [<host:port>]");
+    }
+    answer(
+        call,
+        overview.canStop(name(call), node),
+        (reply, verdict) ->
+            verdict.ifPresentOrElse(
+                known -> write(reply, known.fields()),
+                () ->
+                    reply.error(
+                        "ERR No such node in this master's group; 'sentinel status' lists them")));
   }
 
   /** SENTINEL HISTORY name [COUNT n]. */

@@ -46,6 +46,7 @@ public record SentinelCommands(
         .on("sentinel|sentinels", inspection::peers)
         .on("sentinel|ckquorum", diagnostics::checkQuorum)
         .on("sentinel|precheck", diagnostics::precheck)
+        .on("sentinel|can-stop", diagnostics::canStop)
         .on("sentinel|whatif", diagnostics::whatIf)
         .on("sentinel|status", diagnostics::status)
         .on("sentinel|myid", inspection::myId)

@@ -30,6 +30,8 @@ final class SentinelHelp {
           "    Return the state of all groups or one, with problems and remedies, as JSON.",
           "WHATIF <name> [LOSE-ZONE <zone>]",
           "    Predict the votes and the promoted replica if the master failed now.",
+          "CAN-STOP <name> [<host:port>]",
+          "    Tell whether a data node, or any of them, could stop without stopping writes.",
           "PRECHECK <name>",
           "    Check passwords, versions and ACL users for problems after a failover.",
           "FAILOVER <name> [COORDINATED]",

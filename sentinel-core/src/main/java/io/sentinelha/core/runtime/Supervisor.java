@@ -101,6 +101,7 @@ public final class Supervisor implements AutoCloseable {
   private final ScriptExecutor scripts;
   private final SelfCheck selfCheck;
   private final LiveOverview overview;
+  private final SwitchoverPlanner switchovers;
   private final Optional<PodLabeller> labeller;
   private final DemotedMasterWatcher demotedMasters;
   private final Optional<CertificateWatcher> certificates;
@@ -138,6 +139,7 @@ public final class Supervisor implements AutoCloseable {
             history,
             processObserver(settings),
             this::probe);
+    this.switchovers = new SwitchoverPlanner(overview, this::probe, this::now, this::post);
     this.labeller = settings.podLabels().map(labels -> new PodLabeller(labels, this::view));
     this.group = EventLoops.create(SERVER_THREADS, "clients");
     this.listener = new ClientListener(config, commands(), group, observer);
@@ -158,7 +160,7 @@ public final class Supervisor implements AutoCloseable {
                 linkTls.map(tls -> tls::clientContext)),
             event -> {
               addresses.inspect(event);
-              post(event);
+              switchovers.post(event);
             });
     // Created last, because the engine's timeouts start here.
     RandomGenerator random = recorder.map(Recorder::random).orElseGet(SecureRandom::new);
@@ -261,6 +263,7 @@ public final class Supervisor implements AutoCloseable {
     history.start();
     loop.post(new Event.Started());
     loop.start();
+    group.next().scheduleAtFixedRate(overview::sampleOffsets, 1, 1, TimeUnit.SECONDS);
     labeller.ifPresent(PodLabeller::start);
     demotedMasters.start();
     certificates.ifPresent(CertificateWatcher::start);
@@ -477,7 +480,7 @@ public final class Supervisor implements AutoCloseable {
     if (event instanceof Event.Switchover switchover) {
       SentinelServer server = listener.server();
       clientEvents.switchOver(
-          switchover, server.scheduler(), server::hasLettuceSubscriber, loop::post);
+          switchover, server.scheduler(), server::hasLettuceSubscriber, switchovers::post);
     } else {
       loop.post(event);
     }

@@ -9,6 +9,7 @@ import io.sentinelha.core.engine.PrimarySettings;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -77,6 +78,20 @@ final class ShutdownSwitchoverSimulationTest {
     BitSet kept = new BitSet();
     masters.get(0).data().mark(kept);
     assertThat(acknowledged).hasSizeGreaterThan(2_000).allMatch(kept::get);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 3})
+  void theSupervisorsPreferredReplicaTakesOver(int preferred) {
+    awaitDiscovery();
+
+    world
+        .data(1)
+        .requestHandover(
+            new HandoverRequest(world.supervisor(2).runId(), MASTER)
+                .withTarget(Optional.of(world.data(preferred).address)));
+
+    world.runUntil("it is promoted", world.data(preferred)::isMaster, 2_000);
   }
 
   @Test

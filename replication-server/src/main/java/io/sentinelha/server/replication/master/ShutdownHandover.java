@@ -3,6 +3,7 @@ package io.sentinelha.server.replication.master;
 import io.sentinelha.server.engine.DataEngine;
 import io.sentinelha.server.engine.ShutdownDelay;
 import io.sentinelha.server.engine.ShutdownTask.ShutdownOptions;
+import io.sentinelha.server.observe.InfoText;
 import io.sentinelha.server.replication.master.SupervisorTracker.Supervisor;
 import io.sentinelha.server.replication.stream.ReplicationSettings;
 import java.util.HashSet;
@@ -15,7 +16,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Delays a master's shutdown until its supervisors have promoted a replica, so that no write is
  * lost and clients need not wait for failure detection. Supervisors are asked one at a time,
- * because some may not support the request. If none succeeds, the shutdown proceeds normally.
+ * because some may not support the request. A supervisor can ask for time while the replicas are
+ * not ready. If none succeeds, the shutdown proceeds normally.
  */
 public final class ShutdownHandover implements ShutdownDelay {
 
@@ -37,12 +39,13 @@ public final class ShutdownHandover implements ShutdownDelay {
   private @Nullable Supervisor candidate;
   private boolean isUnderWay;
   private long askedAt;
+  private long waitsUntil;
   private long endMillis;
 
   public ShutdownHandover(ReplicationContext parts, ShutdownCatchUpWait catchUpWait) {
     this.engine = parts.engine();
     this.settings = parts.settings();
-    this.supervisors = new SupervisorTracker(engine.pubSub(), engine::now);
+    this.supervisors = new SupervisorTracker(engine.pubSub(), engine::now, this::onWaitRequest);
     this.replicas = parts.replicas();
     this.catchUpWait = catchUpWait;
   }
@@ -51,8 +54,7 @@ public final class ShutdownHandover implements ShutdownDelay {
   public boolean begin(ShutdownOptions requested, Runnable ready) {
     asked.clear();
     boolean isPossible =
-        settings.handOverOnShutdown.value()
-            && settings.shutdownTimeout.value() > 0
+        isEnabled()
             && !requested.force()
             && !engine.isReplica()
             && replicas.all().stream().anyMatch(ConnectedReplica::isOnline);
@@ -60,9 +62,37 @@ public final class ShutdownHandover implements ShutdownDelay {
       return catchUpWait.begin(ready);
     }
     whenReady = ready;
-    // Keep the other half of the timeout for lagging replicas, in case the handover fails.
-    endMillis = engine.now() + 1000 * settings.shutdownTimeout.value() / 2;
+    waitsUntil = engine.now() + handoverMillis() / 2;
+    endMillis = engine.now() + handoverMillis();
     return true;
+  }
+
+  private boolean isEnabled() {
+    return settings.handOverOnShutdown.value() && settings.shutdownTimeout.value() > 0;
+  }
+
+  /** The other half of the timeout is kept for lagging replicas, in case the handover fails. */
+  private long handoverMillis() {
+    return 1000 * settings.shutdownTimeout.value() / 2;
+  }
+
+  /** Writes go on meanwhile. The time for the handover itself begins again. */
+  private void onWaitRequest(String id) {
+    if (whenReady != null
+        && candidate != null
+        && candidate.id().equals(id)
+        && engine.now() < waitsUntil) {
+      askedAt = engine.now();
+      endMillis = askedAt + handoverMillis();
+    }
+  }
+
+  /** The fields of INFO replication, for the supervisors. */
+  public void info(InfoText line) {
+    line.accept("hand_over_on_shutdown", isEnabled() ? 1 : 0);
+    if (whenReady != null) {
+      line.accept("hand_over_wait_milliseconds", Math.max(0, waitsUntil - engine.now()));
+    }
   }
 
   private boolean askNext() {

@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
@@ -19,6 +20,7 @@ import java.util.function.LongSupplier;
 final class SupervisorTracker {
 
   private static final Bytes CHANNEL = Bytes.utf8("__sentinel__:hello");
+  private static final String WAIT = "handover-wait";
   private static final int FIELDS = 8;
   private static final int MAX_HELLO_BYTES = 1_000;
   private static final int MAX_SUPERVISORS = 64;
@@ -31,11 +33,14 @@ final class SupervisorTracker {
 
   private final PubSub pubSub;
   private final LongSupplier clock;
+  private final Consumer<String> onWaitRequest;
 
   /** By ID, ordered from the oldest hello to the newest. */
   private final Map<String, Supervisor> all = new LinkedHashMap<>();
 
-  SupervisorTracker(PubSub pubSub, LongSupplier clock) {
+  /** {@code onWaitRequest} gets the ID of a supervisor that needs more time for a handover. */
+  SupervisorTracker(PubSub pubSub, LongSupplier clock, Consumer<String> onWaitRequest) {
+    this.onWaitRequest = onWaitRequest;
     this.pubSub = pubSub;
     this.clock = clock;
     pubSub.listenInternally(CHANNEL, this::onHello);
@@ -46,6 +51,9 @@ final class SupervisorTracker {
       return;
     }
     String[] fields = new String(message, UTF_8).split(",", -1);
+    if (fields.length == 2 && fields[0].equals(WAIT)) {
+      onWaitRequest.accept(fields[1]);
+    }
     if (fields.length != FIELDS) {
       return;
     }

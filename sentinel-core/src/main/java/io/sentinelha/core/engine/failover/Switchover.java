@@ -57,7 +57,10 @@ public record Switchover(EngineContext ctx, MonitoredMaster master) {
     master.node().hello.sendNow(); // Without a hello, the master asks the next supervisor.
     begin(
         FailoverReason.NO_CLIENT,
-        Optional.empty(),
+        request
+            .to()
+            .map(master.topology::canonicalAddress)
+            .filter(to -> refusal(Optional.of(to)).isEmpty()),
         Timings.UNATTENDED_SWITCH,
         " reason=\"the master is stopping\"");
   }

@@ -1,0 +1,139 @@
+package io.sentinelha.core.runtime;
+
+import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.HandoverRequest;
+import io.sentinelha.core.engine.HelloMessage;
+import io.sentinelha.core.engine.LinkId;
+import io.sentinelha.core.engine.SupervisorView.NodeView;
+import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.core.whatif.Confirmations;
+import io.sentinelha.core.whatif.StopVerdict;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Prepares the switchovers that name no target, before the engine gets them. The engine sees which
+ * replicas are connected; {@link Confirmations} also sees which of them confirm writes.
+ */
+final class SwitchoverPlanner {
+
+  private static final Logger log = LoggerFactory.getLogger("sentinel");
+
+  /** How much longer a bundled master that is stopping would wait for its replicas. */
+  private static final Pattern PATIENCE = Pattern.compile("(?m)^hand_over_wait_milliseconds:[1-9]");
+
+  private final LiveOverview overview;
+  private final Supplier<NodeProbe> nodes;
+  private final LongSupplier clock;
+  private final Consumer<Event> engine;
+
+  /** The links whose request for a handover is being prepared. */
+  private final Set<LinkId> stopping = ConcurrentHashMap.newKeySet();
+
+  SwitchoverPlanner(
+      LiveOverview overview,
+      Supplier<NodeProbe> nodes,
+      LongSupplier clock,
+      Consumer<Event> engine) {
+    this.overview = overview;
+    this.nodes = nodes;
+    this.clock = clock;
+    this.engine = engine;
+  }
+
+  /** Passes an event on to the engine, with a target if it needs one. Never blocks. */
+  void post(Event event) {
+    if (event instanceof Event.Switchover request && request.to().isEmpty()) {
+      switchOver(request);
+    } else if (event instanceof Event.PrimaryLeaves request
+        && request.farewell().supervisor().equals(overview.view().myId())) {
+      if (stopping.add(request.link())) {
+        handOver(request, clock.getAsLong());
+      }
+    } else {
+      engine.accept(event);
+    }
+  }
+
+  @SuppressWarnings("FutureReturnValueIgnored") // The engine replies.
+  private void switchOver(Event.Switchover request) {
+    confirmations(request.name())
+        .thenAccept(
+            group ->
+                engine.accept(
+                    new Event.Switchover(
+                        request.requestId(),
+                        request.name(),
+                        group.flatMap(Confirmations::switchoverTarget),
+                        request.timeoutMillis())));
+  }
+
+  /** Waits while the master could not stop, but not beyond its patience: it stops in any case. */
+  @SuppressWarnings("FutureReturnValueIgnored") // It ends with an event.
+  private void handOver(Event.PrimaryLeaves request, long asked) {
+    HandoverRequest wanted = request.farewell();
+    PrimaryView master = overview.view().primaries().get(wanted.primaryName());
+    if (master == null || master.isFailingOver()) {
+      // During this supervisor's own write pause, a PUBLISH would block its connection.
+      stopping.remove(request.link());
+      return;
+    }
+    nodes
+        .get()
+        .send(
+            master.address(),
+            List.of("PUBLISH", HelloMessage.CHANNEL, wanted.waitMessage()),
+            reply -> {});
+    confirmations(wanted.primaryName())
+        .thenAccept(
+            group -> {
+              if (group.filter(g -> isWorthWaiting(g, asked)).isPresent()) {
+                LiveOverview.afterFreshness().thenRun(() -> handOver(request, asked));
+                return;
+              }
+              group.map(this::verdict).filter(StopVerdict::isNo).ifPresent(no -> warn(wanted, no));
+              stopping.remove(request.link());
+              engine.accept(
+                  new Event.PrimaryLeaves(
+                      request.link(),
+                      request.attempt(),
+                      wanted.withTarget(group.flatMap(Confirmations::switchoverTarget))));
+            });
+  }
+
+  private boolean isWorthWaiting(Confirmations group, long asked) {
+    NodeView master = group.master().node();
+    boolean isRunning = master.link().connected() && !master.isDown();
+    // An INFO from before the request does not show the master's patience yet.
+    boolean isPatient =
+        master.infoAt() < asked
+            ? master.infoText().contains("hand_over_on_shutdown:1")
+            : PATIENCE.matcher(master.infoText()).find();
+    return isRunning && isPatient && verdict(group.provenSince(asked)).isNo();
+  }
+
+  private StopVerdict verdict(Confirmations group) {
+    return StopVerdict.of(overview.view(), group, group.master().node());
+  }
+
+  private static void warn(HandoverRequest request, StopVerdict verdict) {
+    log.atWarn()
+        .addKeyValue("master", request.primaryName())
+        .addKeyValue("reason", verdict.reason())
+        .log("the master is stopping, although that may stop writes");
+  }
+
+  /** If too many queries are queued, the engine chooses alone. */
+  private CompletableFuture<Optional<Confirmations>> confirmations(String name) {
+    return overview.confirmations(name).exceptionally(failure -> Optional.empty());
+  }
+}
