@@ -88,7 +88,7 @@ final class ExplainTest {
                   + " valid reply, as "
                   + leads
                   + " saw it",
-              "  when    2026-01-02T03:04:05Z (orders:7)",
+              "  when    2026-01-02T03:04:06.001Z (orders:7)",
               "  cause   no valid answer",
               "  leader  " + leads + ", with 2 of 3 votes (2 needed)",
               "  chosen  10.0.0.2:6379: offset 800",
@@ -184,6 +184,15 @@ final class ExplainTest {
       assertThat(explain(supervisor).out())
           .contains("  lost    not known: there is no final offset of the old master")
           .doesNotContain("nothing:");
+    }
+  }
+
+  @Test
+  void theSummaryGivesTheWindowOfAnUnknownLoss() throws Exception {
+    String crash = withLoss("{\"certainty\":\"unknown\",\"missingFrom\":\"2026-01-02T03:04:01Z\"}");
+    try (FakeSupervisor voter = telling(crash, List.of())) {
+      assertThat(CliResult.of("explain", "--port", voter.port()).out())
+          .contains("any missing writes were acknowledged after 2026-01-02T03:04:01Z");
     }
   }
 

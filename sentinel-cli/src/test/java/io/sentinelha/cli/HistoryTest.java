@@ -48,6 +48,31 @@ final class HistoryTest {
   }
 
   @Test
+  void theTimesAreTheLeadersAsInExplain() throws Exception {
+    List<String> led =
+        List.of("id", "orders:7", "began", CRISIS, "outage-ms", "1250", "standing", "leader");
+    List<String> seen =
+        List.of(
+            "id",
+            "orders:7",
+            "began",
+            "2026-01-02T03:04:05.300Z",
+            "outage-ms",
+            "1270",
+            "standing",
+            "voter");
+    try (FakeSupervisor leader =
+            FakeSupervisor.start("", new FakeSupervisor.Past(null, List.of(), List.of(led)));
+        FakeSupervisor voter =
+            FakeSupervisor.start(
+                "", new FakeSupervisor.Past(null, List.of(leader.port()), List.of(seen)))) {
+      assertThat(CliResult.of("history", "-p", voter.port()).out())
+          .contains(CRISIS, "1250", "voter")
+          .doesNotContain("1270");
+    }
+  }
+
+  @Test
   void controlCharactersAreEscaped() throws Exception {
     CliResult outcome = history(List.of(List.of("id", "\u001b[2Jorders\n:9", "began", CRISIS)));
     assertThat(outcome.out().lines()).hasSize(2);
@@ -85,6 +110,6 @@ final class HistoryTest {
   @Test
   void theHelpSaysWhoseOutageItIs() {
     assertThat(CliResult.of("history", "--help").out().replaceAll("\\s+", " "))
-        .contains("OUTAGE-MS is what this supervisor saw");
+        .contains("the times are the leader's");
   }
 }

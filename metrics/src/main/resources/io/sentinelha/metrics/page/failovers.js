@@ -80,7 +80,8 @@ function chart(record) {
 
 function decisions(record) {
   const item = (subject, text) => element("li", element("b", named(record, subject)), ` ${named(record, text)}`);
-  const votes = record.votes.map((vote) => item(vote.voter, vote.candidate ? `voted for ${vote.candidate}` : `gave no vote (${words(vote.state)})`));
+  const choice = ({ voter, candidate }) => (candidate === voter ? "itself" : candidate);
+  const votes = record.votes.map((vote) => item(vote.voter, vote.candidate ? `voted for ${choice(vote)}` : `gave no vote (${words(vote.state)})`));
   const replicas = record.candidates.map(({ replica, judgement, reason }) => item(replica, `was ${words(judgement)}${reason && `: ${reason}`}`));
   const elsewhere = record.standing !== "leader" && note("Only the leader records why it chose the replica; 'sentinel explain' merges the records of all supervisors.");
   return element("div", element("ul", replicas), element("ul", votes), elsewhere);
@@ -93,10 +94,10 @@ function timeline(record) {
   return element("ol.log", record.timeline.map(line), record.omitted > 0 && element("li.note", `${record.omitted} entries were omitted.`));
 }
 
-function explanation(record, open) {
+function explanation(record, began, open) {
   const key = `timeline ${record.id}`;
   const facts = [
-    dateAndTime(record.timeline[0]?.at),
+    dateAndTime(began),
     `cause: ${cause(record.cause)}`,
     record.outageMillis !== null && `duration: ${duration(record.outageMillis)}`,
     record.leader && `leader: ${named(record, record.leader)}`,
@@ -113,13 +114,13 @@ function explanation(record, open) {
   );
 }
 
-function explained(name, id, { open, load }) {
-  return load(masterPath(name, `explain?failover=${encodeURIComponent(id)}`), (record) => explanation(record, open));
+function explained(name, { id, began }, { open, load }) {
+  return load(masterPath(name, `explain?failover=${encodeURIComponent(id)}`), (record) => explanation(record, began, open));
 }
 
 export function lastFailover(name, page) {
   return page.load(masterPath(name, "history?count=2"), ({ items }) => [
-    items.length === 0 ? note("None on record.") : explained(name, items[0].id, page),
+    items.length === 0 ? note("None on record.") : explained(name, items[0], page),
     items.length > 1 && button("link", "filter", { filter: name, view: "failovers" }, "Earlier failovers"),
   ]);
 }
@@ -138,7 +139,7 @@ function historyRow(item, page) {
     element("td.number.wide", item["outage-ms"] ? duration(Number(item["outage-ms"])) : "–"),
     element("td.wide", loss(item.loss, Number(item["lost-bytes-at-least"]))),
   );
-  const cell = isOpen && element("td", { colspan: page.isNarrow ? 3 : COLUMNS.length }, explained(item.master, item.id, page));
+  const cell = isOpen && element("td", { colspan: page.isNarrow ? 3 : COLUMNS.length }, explained(item.master, item, page));
   return element("tbody", { "data-key": key }, row, cell && element("tr.details", cell));
 }
 

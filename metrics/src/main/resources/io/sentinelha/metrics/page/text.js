@@ -16,16 +16,16 @@ export function bytes(count) {
 
 const twoDigits = (...numbers) => numbers.map((number) => String(number).padStart(2, "0"));
 
-/** Times are in the browser's time zone. */
+/** Times are in UTC, as in the command line's output. */
 export function time(moment) {
   const date = new Date(moment);
-  return twoDigits(date.getHours(), date.getMinutes(), date.getSeconds()).join(":");
+  return `${twoDigits(date.getUTCHours(), date.getUTCMinutes(), date.getUTCSeconds()).join(":")} UTC`;
 }
 
 export function dateAndTime(moment) {
   const date = new Date(moment);
   if (Number.isNaN(date.getTime())) return "unknown time";
-  return `${twoDigits(date.getFullYear(), date.getMonth() + 1, date.getDate()).join("-")} ${time(date)}`;
+  return `${twoDigits(date.getUTCFullYear(), date.getUTCMonth() + 1, date.getUTCDate()).join("-")} ${time(date)}`;
 }
 
 export const plural = (count, noun) => `${count} ${noun}${count === 1 ? "" : "s"}`;

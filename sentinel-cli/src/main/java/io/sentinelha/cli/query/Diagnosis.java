@@ -35,6 +35,7 @@ final class Diagnosis {
       diagnosis.merge(master.getKey(), master.getValue());
     }
     survey.reports().forEach(diagnosis::supervisor);
+    diagnosis.compareVersions(survey.reports());
     survey.silent().forEach(diagnosis::notChecked);
     return diagnosis.found.stream().sorted(DiagnosticFinding.WORST_FIRST).toList();
   }
@@ -50,6 +51,21 @@ final class Diagnosis {
 
   private void add(String severity, String code, String master, String text, String remedy) {
     found.add(new DiagnosticFinding(severity, code, master, text, remedy));
+  }
+
+  private void compareVersions(List<SupervisorStatusReply> reports) {
+    if (reports.stream().map(report -> report.status().path("version")).distinct().count() > 1) {
+      String all =
+          reports.stream()
+              .map(report -> report.address() + " has " + report.status().path("version").asText())
+              .collect(Collectors.joining(", "));
+      add(
+          DiagnosticFinding.ADVICE,
+          "mixed-supervisors",
+          "",
+          "the supervisors run different versions: " + all,
+          "finish the upgrade, one supervisor at a time; any of them may lead a failover");
+    }
   }
 
   private void notChecked(String address, CommandFailedException why) {
@@ -106,7 +122,8 @@ final class Diagnosis {
               + addresses.get();
       String remedy =
           isConfigured
-              ? "decide which server has the right data, name it in 'sentinel monitor' on every supervisor, and restart those that change"
+              ? "decide which server has the right data, name it in 'sentinel monitor' "
+                  + "on every supervisor, and restart those that change"
               : "if this lasts, check the network between the supervisors";
       int rank = isConfigured ? 0 : 1;
       found.add(

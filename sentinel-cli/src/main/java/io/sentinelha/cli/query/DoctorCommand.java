@@ -48,8 +48,9 @@ public final class DoctorCommand extends ClientCommand {
     if (target.wantsJson()) {
       ResultPrinter.json(out(), "FindingList", problems);
     } else {
-      new StatusFormatter(out(), hasColours())
-          .problems(problems, "nothing found; supervisors checked: " + survey.reports().size());
+      StatusFormatter text = new StatusFormatter(out(), hasColours());
+      text.problems(problems, "nothing found; supervisors checked: " + survey.reports().size());
+      text.versions(survey);
     }
     return Diagnosis.exitStatus(problems);
   }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.sentinelha.cli.base.ResultPrinter;
 import io.sentinelha.cli.query.MergedFailoverRecords.SupervisorRecord;
 import io.sentinelha.cli.query.MergedFailoverRecords.TimelineLine;
+import io.sentinelha.core.history.FailoverHistory;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
@@ -94,7 +95,7 @@ final class ExplanationFormatter {
           out.println(name + " was restarted at " + end.text("from") + " and was not failed over");
       default -> out.println(name + ": a failover is in progress");
     }
-    out.println("  when    " + start + " (" + all.id() + ")");
+    out.println("  when    " + FailoverHistory.began(main.account()) + " (" + all.id() + ")");
     out.println("  cause   " + cause());
     String leader = leader();
     if (!end.text("outcome").equals(STAYED)) {
@@ -107,6 +108,7 @@ final class ExplanationFormatter {
       out.println("  writes  " + reason);
     } else if (hasLoss()) {
       out.println("  lost    " + loss.summary());
+      loss.window().ifPresent(window -> out.println("          " + window));
     }
   }
 

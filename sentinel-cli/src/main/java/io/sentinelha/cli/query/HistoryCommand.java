@@ -2,6 +2,7 @@ package io.sentinelha.cli.query;
 
 import io.sentinelha.cli.base.ClientCommand;
 import io.sentinelha.cli.base.MasterName;
+import io.sentinelha.cli.base.ResultPrinter;
 import io.sentinelha.cli.base.SupervisorConnection;
 import java.io.PrintWriter;
 import java.time.Instant;
@@ -10,6 +11,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,18 +28,13 @@ import picocli.CommandLine.Option;
       "",
       "LOSS says how reliable LOST-BYTES-AT-LEAST is: exact, at-least or unknown.",
       "",
-      "OUTAGE-MS is what this supervisor saw: the milliseconds from the old master's"
-          + " last valid reply until it learned the new master. Other supervisors may report"
-          + " different values. STANDING is its role in the failover. 'sentinel explain' shows"
-          + " one failover in detail, with the leader's figure."
+      "OUTAGE-MS runs from the old master's last valid reply until the new master was"
+          + " announced. As in 'sentinel explain', the times are the leader's if it"
+          + " answers, and UTC."
+          + " STANDING is the contacted supervisor's role in the failover."
     },
     footer = {"  sentinel history -p 26379", "  sentinel history mymaster --json"})
 public final class HistoryCommand extends ClientCommand {
-
-  private static final List<String> COLUMNS =
-      List.of(
-          "id began outcome cause old-address new-address outage-ms loss lost-bytes-at-least standing reason"
-              .split(" "));
 
   @Mixin private MasterName.Filter filter = new MasterName.Filter();
 
@@ -54,22 +51,25 @@ public final class HistoryCommand extends ClientCommand {
       throw usageError("--count must be at least 1: got " + count);
     }
     List<String> names = master.map(List::of).orElseGet(target::masters);
-    List<List<Map<String, String>>> told = new ArrayList<>();
+    Map<String, List<Map<String, String>>> own = new LinkedHashMap<>();
     try (SupervisorConnection session = target.open()) {
       for (String name : names) {
-        told.add(
+        own.put(
+            name,
             session.request(List.of("HISTORY", name, "COUNT", Integer.toString(count))).maps());
       }
     }
-    List<Map<String, String>> all = newestFirst(told);
+    List<Map<String, String>> all = newestFirst(PeerHistories.merge(target, own, count));
     PrintWriter out = out();
-    if (!target.wantsJson()) {
-      CurrentOutages.at(target, master, spec).print(out, hasColours());
+    if (target.wantsJson()) {
+      ResultPrinter.json(out, "FailoverList", all);
+      return 0;
     }
-    if (all.isEmpty() && !target.wantsJson()) {
+    CurrentOutages.at(target, master, spec).print(out, hasColours());
+    if (all.isEmpty()) {
       out.println("no failovers on record");
     } else {
-      target.print(out, "FailoverList", all, COLUMNS);
+      new HistoryFormatter(out, Terminal.current()).print(all);
     }
     return 0;
   }

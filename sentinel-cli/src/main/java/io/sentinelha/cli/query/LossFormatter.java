@@ -15,7 +15,7 @@ final class LossFormatter {
   private static final String UNKNOWN = "unknown";
 
   /** From least to most reliable. */
-  private static final List<String> CERTAINTIES = List.of(UNKNOWN, AT_LEAST, EXACT);
+  static final List<String> CERTAINTIES = List.of(UNKNOWN, AT_LEAST, EXACT);
 
   private final JsonNode loss;
   private final boolean isRestart;
@@ -82,20 +82,23 @@ final class LossFormatter {
               ? "writes that " + subject + " accepted before it failed are not counted"
               : "writes that " + subject + " accepted beyond byte " + former + " are not counted");
     }
-    if (!certainty(loss).equals(EXACT) || loss.path("atLeastBytes").asLong() > 0) {
-      window().ifPresent(lines::add);
-    }
+
+    window().ifPresent(lines::add);
     return lines;
   }
 
-  private Optional<String> window() {
+  /** Says when the missing writes were acknowledged, to be compared with an application's log. */
+  Optional<String> window() {
     Optional<Instant> from = time("missingFrom");
     Optional<Instant> until = time("missingUntil");
-    if (from.isEmpty() && until.isEmpty()) {
+    boolean isNothingLost =
+        certainty(loss).equals(EXACT) && loss.path("atLeastBytes").asLong() == 0;
+    if (isNothingLost || (from.isEmpty() && until.isEmpty())) {
       return Optional.empty();
     }
     return Optional.of(
-        "the missing writes were acknowledged "
+        (certainty(loss).equals(UNKNOWN) ? "any" : "the")
+            + " missing writes were acknowledged "
             + from.map(t -> "after " + t).orElse("at any time")
             + until.map(t -> " and before " + t).orElse(", until " + subject + "'s failure"));
   }

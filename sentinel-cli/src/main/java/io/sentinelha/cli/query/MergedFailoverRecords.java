@@ -21,7 +21,7 @@ record MergedFailoverRecords(
     String id, List<SupervisorRecord> records, Map<String, String> silent) {
 
   /** Roles in a failover, the best informed first. */
-  private static final List<String> ROLES = List.of("leader", "candidate", "voter", "observer");
+  static final List<String> ROLES = List.of("leader", "candidate", "voter", "observer");
 
   private static final Set<String> MILESTONES =
       Set.of(

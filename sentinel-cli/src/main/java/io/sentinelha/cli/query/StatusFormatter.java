@@ -12,10 +12,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Formats a group's status for the terminal: problems first, then its members. */
-record StatusFormatter(PrintWriter out, boolean hasColours) {
+record StatusFormatter(PrintWriter out, boolean hasColours, Terminal terminal) {
 
   /** With more masters than this, each healthy one gets a single line. */
   private static final int MAX_DETAILED_MASTERS = 3;
@@ -24,6 +28,18 @@ record StatusFormatter(PrintWriter out, boolean hasColours) {
   private static final int RED = 31;
   private static final int GREEN = 32;
   private static final int YELLOW = 33;
+
+  private static final String MARGIN = " ".repeat(10);
+  private static final String TO_DO = "to do: ";
+
+  /** A shell command follows a colon, and ends with its sentence. */
+  private static final Pattern COMMAND =
+      Pattern.compile(
+          "(?:^|(?<=: ))((?:REDISCLI_AUTH=\\S+ )?(?:sentinel|redis-cli) .*?)(?:\\. (?=[A-Z])|$)");
+
+  StatusFormatter(PrintWriter out, boolean hasColours) {
+    this(out, hasColours, Terminal.current());
+  }
 
   void problems(List<DiagnosticFinding> problems, String otherwise) {
     if (problems.isEmpty()) {
@@ -35,11 +51,12 @@ record StatusFormatter(PrintWriter out, boolean hasColours) {
         continue;
       }
       String label = String.format("%-8s", problem.severity().toUpperCase(Locale.ROOT));
-      out.println(
-          coloured(problem.severity().equals(DiagnosticFinding.CRITICAL) ? RED : YELLOW, label)
-              + "  "
-              + TextValidator.visible(problem.sentence()));
-      out.println("          to do: " + TextValidator.visible(problem.remedy()));
+      int colour = problem.severity().equals(DiagnosticFinding.CRITICAL) ? RED : YELLOW;
+      print(
+          coloured(colour, label) + "  ",
+          MARGIN,
+          terminal.wrap(TextValidator.visible(problem.sentence()), MARGIN.length()));
+      remedy(TextValidator.visible(problem.remedy()));
     }
     counts.values().removeIf(count -> count <= MAX_PER_CODE);
     counts.forEach(
@@ -49,6 +66,51 @@ record StatusFormatter(PrintWriter out, boolean hasColours) {
                 "... and %s more of the kind %s; --json has all",
                 count - MAX_PER_CODE,
                 TextValidator.visible(code)));
+  }
+
+  /** If the remedy does not fit on a line, each of its commands gets lines of its own. */
+  private void remedy(String text) {
+    String margin = MARGIN + " ".repeat(TO_DO.length());
+    List<String> lines = new ArrayList<>();
+    int from = 0;
+    Matcher command = COMMAND.matcher(text);
+    while (text.length() > terminal.width() - margin.length() && command.find()) {
+      lines.addAll(terminal.wrap(text.substring(from, command.start()).strip(), margin.length()));
+      lines.addAll(terminal.wrapCommand(command.group(1), margin.length()));
+      from = command.end();
+    }
+    lines.addAll(terminal.wrap(text.substring(from), margin.length()));
+    lines.removeIf(String::isEmpty);
+    print(MARGIN + TO_DO, margin, lines);
+  }
+
+  private void print(String start, String margin, List<String> lines) {
+    for (int i = 0; i < lines.size(); i++) {
+      out.println((i == 0 ? start : margin) + lines.get(i));
+    }
+  }
+
+  /** Prints the releases that the supervisors and the servers run. */
+  void versions(GroupStatusReplies survey) {
+    Stream<JsonNode> supervisors = survey.reports().stream().map(SupervisorStatusReply::status);
+    Stream<JsonNode> servers =
+        survey.reports().get(0).masters().stream()
+            .flatMap(master -> master.path("nodes").valueStream());
+    out.println();
+    terminal.println(out, "supervisors: " + versions(supervisors));
+    terminal.println(out, "servers: " + versions(servers));
+  }
+
+  private static String versions(Stream<JsonNode> processes) {
+    Map<String, Long> counts =
+        processes.collect(
+            Collectors.groupingBy(
+                p -> p.path("version").asText("unknown"), TreeMap::new, Collectors.counting()));
+    return counts.isEmpty()
+        ? "none"
+        : counts.entrySet().stream()
+            .map(count -> TextValidator.visible(count.getKey()) + " (" + count.getValue() + ")")
+            .collect(Collectors.joining(", "));
   }
 
   void groups(GroupStatusReplies survey, List<DiagnosticFinding> problems) {
@@ -68,6 +130,7 @@ record StatusFormatter(PrintWriter out, boolean hasColours) {
     if (!healthy.isEmpty()) {
       out.println();
       ResultPrinter.table(out, List.of("healthy", "master", "replicas", "supervisors"), healthy);
+      versions(survey);
     }
   }
 
@@ -81,7 +144,8 @@ record StatusFormatter(PrintWriter out, boolean hasColours) {
   private void group(GroupStatusReplies survey, List<SupervisorMasterView> views) {
     JsonNode master = views.get(0).master();
     out.println();
-    out.println(
+    terminal.println(
+        out,
         TextValidator.visible(
             String.format(
                 "%s: quorum %s, %s of %s supervisors usable, epoch %s, write-safety %s",
@@ -91,11 +155,11 @@ record StatusFormatter(PrintWriter out, boolean hasColours) {
                 master.path("voters").asText(),
                 master.path("epoch").asText(),
                 master.at("/settings/write-safety").asText())));
-    master.path("nodes").forEach(this::node);
+    master.path("nodes").forEach(node -> node(node, master.at("/health/writable").asBoolean()));
     for (SupervisorMasterView view : views) {
       boolean isUp = view.master().path("state").asText().equals("ok");
       String seen = view.master().path("address").asText() + (isUp ? " up" : " DOWN");
-      String state = "sees master " + seen + inZone(view.zone());
+      String state = "sees master " + seen + inZone(view.zone()) + version(view.reply().status());
       row("supervisor", view.supervisor(), isUp ? GREEN : RED, state);
     }
     for (JsonNode peer : master.path("supervisors")) {
@@ -137,20 +201,30 @@ record StatusFormatter(PrintWriter out, boolean hasColours) {
     row("proxy", proxy.path("address").asText(), isKnownToAll ? GREEN : YELLOW, state + gap);
   }
 
-  private void node(JsonNode node) {
+  private void node(JsonNode node, boolean isWritable) {
     String role = node.path("role").asText();
     String address = node.path("address").asText();
     JsonNode lag = node.path("lagBytes");
-    String zone = inZone(node.path("zone").asText(""));
-    switch (node.path("state").asText()) {
-      case "down" -> row(role, address, RED, "DOWN" + zone);
-      case "unlinked" -> row(role, address, YELLOW, "not replicating" + zone);
+    String facts = inZone(node.path("zone").asText("")) + version(node);
+    String state =
+        node.path("secondMaster").asBoolean() ? "second-master" : node.path("state").asText();
+    switch (state) {
+      case "down" -> row(role, address, RED, "DOWN" + facts);
+      case "second-master" -> row(role, address, RED, "takes writes as a master" + facts);
+      case "unlinked" -> row(role, address, YELLOW, "not replicating" + facts);
       default -> {
         String details =
             ", lag " + lag.asText() + " bytes, priority " + node.path("priority").asText();
-        row(role, address, GREEN, "up" + (lag.isNumber() ? details : "") + zone);
+        row(role, address, GREEN, "up" + (lag.isNumber() ? details : "") + facts);
+        if (isWritable && node.path("canStop").asText().equals("no")) {
+          row("", "", YELLOW, "cannot stop now: " + node.path("canStopReason").asText());
+        }
       }
     }
+  }
+
+  private static String version(JsonNode process) {
+    return process.hasNonNull("version") ? ", " + process.path("version").asText() : "";
   }
 
   private static String inZone(String zone) {
@@ -158,9 +232,12 @@ record StatusFormatter(PrintWriter out, boolean hasColours) {
   }
 
   private void row(String role, String address, int colour, String state) {
-    out.println(
-        TextValidator.visible(String.format("  %-10s  %-21s  ", role, address))
-            + coloured(colour, state));
+    String start = TextValidator.visible(String.format("  %-10s  %-21s  ", role, address));
+    List<String> lines = terminal.wrap(TextValidator.visible(state), start.length());
+    print(
+        start,
+        " ".repeat(start.length()),
+        lines.stream().map(line -> coloured(colour, line)).toList());
   }
 
   private String coloured(int colour, String text) {

@@ -310,4 +310,9 @@ public final class FailoverHistory implements AutoCloseable {
   public void close() {
     writer.close();
   }
+
+  /** When the attempt in a record began, as the lists show it. */
+  public static String began(JsonNode record) {
+    return FailoverHistoryEntry.began(record.path("timeline"));
+  }
 }

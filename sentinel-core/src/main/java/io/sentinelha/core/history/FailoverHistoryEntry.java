@@ -136,7 +136,7 @@ record FailoverHistoryEntry(
   }
 
   /** The first attempt begins with the outage, a retry with its election. */
-  private static String began(JsonNode timeline) {
+  static String began(JsonNode timeline) {
     boolean followsAnother = false;
     for (JsonNode moment : timeline) {
       String what = moment.path("what").asText();
