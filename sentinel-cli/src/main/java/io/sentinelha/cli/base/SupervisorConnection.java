@@ -8,6 +8,7 @@ import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** A connection to a supervisor. Every failure is thrown as a {@link CommandFailedException}. */
 public final class SupervisorConnection implements AutoCloseable {
@@ -55,6 +56,11 @@ public final class SupervisorConnection implements AutoCloseable {
     List<String> all = new ArrayList<>(arguments);
     all.add(0, "SENTINEL");
     return call(all.toArray(String[]::new));
+  }
+
+  /** The fields of the supervisor's INFO. */
+  public Map<String, String> info() {
+    return RespClient.info(call("INFO").value());
   }
 
   /** Subscribes to all events. Afterwards only {@link #nextEvent} may be called. */

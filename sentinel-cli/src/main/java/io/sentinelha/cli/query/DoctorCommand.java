@@ -24,7 +24,10 @@ import picocli.CommandLine.Mixin;
       "Checks the quorum against the majority, differing settings, duplicate IDs,"
           + " announced addresses, clocks, replica priorities, the write guard, permissions,"
           + " disk, swap and open files. On data nodes it checks masterauth, ACL users and"
-          + " versions, and suggests an upgrade order. Changes nothing."
+          + " versions, and suggests an upgrade order. Changes nothing.",
+      "",
+      "Against a Redis Sentinel, it checks what that one reports, and lists "
+          + "the writes it would lose."
     },
     exitCodeList = {
       "0:no findings",
@@ -58,6 +61,9 @@ public final class DoctorCommand extends ClientCommand {
   /** Returns one finding per node and cause; a warning if it concerns the current master. */
   private List<DiagnosticFinding> precheck(GroupStatusReplies survey) {
     List<DiagnosticFinding> found = new ArrayList<>();
+    if (survey.reports().get(0).comesFromRedisSentinel()) {
+      return found; // It cannot show its nodes' logins and settings.
+    }
     try (SupervisorConnection session = target.open()) {
       for (JsonNode group : survey.reports().get(0).masters()) {
         String name = group.path("name").asText();

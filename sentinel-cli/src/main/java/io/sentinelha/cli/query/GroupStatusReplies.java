@@ -52,7 +52,7 @@ record GroupStatusReplies(
             .map(
                 address ->
                     CompletableFuture.supplyAsync(
-                        () -> fetch(first, address, master, silent),
+                        () -> fetch(first, address, master, own, silent),
                         work -> new Thread(work, "ask").start()))
             .toList();
     return new GroupStatusReplies(
@@ -65,10 +65,13 @@ record GroupStatusReplies(
       ConnectionOptions first,
       String address,
       Optional<String> master,
+      SupervisorStatusReply own,
       Map<String, CommandFailedException> silent) {
     ConnectionOptions peer = first.at(Endpoint.parse(address).orElse(Endpoint.NOWHERE));
     try {
-      return Optional.of(SupervisorStatusReply.of(peer, master, PEER_TIMEOUT));
+      // Beside a supervisor, a Redis Sentinel would differ in every setting that it lacks.
+      return Optional.of(
+          SupervisorStatusReply.of(peer, master, PEER_TIMEOUT, own.comesFromRedisSentinel()));
     } catch (CommandFailedException e) {
       silent.put(address, e);
       return Optional.empty();

@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
       "Shows the group as all its supervisors see it, with each problem, its duration"
           + " and a remedy.",
       "",
-      "Uses colours on a terminal, unless NO_COLOR is set."
+      "Also works against Redis Sentinel. Uses colours on a terminal, unless " + "NO_COLOR is set."
     },
     exitCodeList = {
       "0:healthy",

@@ -1,9 +1,12 @@
 package io.sentinelha.cli.query;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.sentinelha.cli.base.CommandFailedException;
 import io.sentinelha.cli.base.ConnectionOptions;
 import io.sentinelha.cli.base.JsonReplies;
 import io.sentinelha.cli.base.RemedyConnection;
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.status.RedisSentinelState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -17,19 +20,36 @@ import java.util.stream.Stream;
 record SupervisorStatusReply(String address, JsonNode status, long clockAheadMillis) {
 
   /** An overloaded supervisor takes seconds, and is no less in need of a diagnosis. */
-  private static final Duration TIMEOUT = Duration.ofSeconds(15);
+  static final Duration TIMEOUT = Duration.ofSeconds(15);
 
   static SupervisorStatusReply of(ConnectionOptions target, Optional<String> master) {
-    return of(target, master, TIMEOUT);
+    return of(target, master, TIMEOUT, true);
   }
 
+  /** With {@code orRedisSentinel}, the status of a Redis Sentinel is computed here. */
   static SupervisorStatusReply of(
-      ConnectionOptions target, Optional<String> master, Duration timeout) {
+      ConnectionOptions target,
+      Optional<String> master,
+      Duration timeout,
+      boolean orRedisSentinel) {
     long asked = System.currentTimeMillis();
-    String text =
-        target
-            .request(timeout, Stream.concat(Stream.of("STATUS"), master.stream()).toList())
-            .text();
+    String text;
+    try {
+      text =
+          target
+              .request(timeout, Stream.concat(Stream.of("STATUS"), master.stream()).toList())
+              .text();
+    } catch (CommandFailedException e) {
+      if (!orRedisSentinel || e.status() != CommandFailedException.FAILED) {
+        throw e;
+      }
+      text =
+          RedisSentinelReader.read(target, master, timeout)
+              .orElseThrow(() -> e)
+              .status(
+                  Endpoint.parse(target.address()).orElse(Endpoint.NOWHERE),
+                  System.currentTimeMillis());
+    }
     long answered = System.currentTimeMillis();
     JsonNode status = JsonReplies.tree(text, target.address());
     long reported = status.path("timeMillis").asLong();
@@ -37,8 +57,24 @@ record SupervisorStatusReply(String address, JsonNode status, long clockAheadMil
         target.address(), status, reported - Math.max(asked, Math.min(answered, reported)));
   }
 
+  /** Not named as a getter, because this record is printed as JSON. */
+  boolean comesFromRedisSentinel() {
+    return status.path("version").asText().startsWith(RedisSentinelState.PRODUCT);
+  }
+
   List<JsonNode> masters() {
     return status.path("masters").valueStream().toList();
+  }
+
+  /** The findings about all its masters. */
+  List<DiagnosticFinding> findings(RemedyConnection connection) {
+    return masters().stream()
+        .flatMap(
+            m ->
+                m.path("findings")
+                    .valueStream()
+                    .map(f -> finding(connection, m.path("name").asText(), f)))
+        .toList();
   }
 
   DiagnosticFinding finding(RemedyConnection connection, String master, JsonNode finding) {

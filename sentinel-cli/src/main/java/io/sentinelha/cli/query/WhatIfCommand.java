@@ -1,13 +1,17 @@
 package io.sentinelha.cli.query;
 
 import io.sentinelha.cli.base.ClientCommand;
+import io.sentinelha.cli.base.CommandFailedException;
 import io.sentinelha.cli.base.ConnectionOptions;
 import io.sentinelha.cli.base.EscapingWriter;
 import io.sentinelha.cli.base.MasterName;
 import io.sentinelha.cli.base.PrecheckItem;
+import io.sentinelha.cli.base.RemedyConnection;
 import io.sentinelha.cli.base.ResultPrinter;
 import io.sentinelha.cli.base.SupervisorConnection;
 import io.sentinelha.cli.base.SupervisorReply;
+import io.sentinelha.core.status.RedisSentinelLosses;
+import io.sentinelha.core.status.RedisSentinelState;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.util.ArrayList;
@@ -28,11 +32,12 @@ import picocli.CommandLine.Option;
       "",
       "The supervisor simulates the failure on a copy of its state and changes nothing."
           + " The prediction reflects only its own view; a partitioned supervisor says so."
+          + " Against a Redis Sentinel, it follows that one's rules."
     },
     exitCodeList = {
       "0:every master would be failed over, or a failover is in progress",
       ClientCommand.NO_SUCH_MASTER,
-      "5:a master would not be failed over, or clients could not connect or write afterwards"
+      "5:a master would not be failed over, or clients could not connect or " + "write afterwards"
     },
     footer = {
       "  sentinel what-if -p 26379",
@@ -61,7 +66,10 @@ public final class WhatIfCommand extends ClientCommand {
     CurrentOutages outages = CurrentOutages.at(target, name, spec);
     PrintWriter text =
         new EscapingWriter(target.wantsJson() ? new PrintWriter(Writer.nullWriter()) : out());
-    List<DiagnosticFinding> hidden = HiddenObstacles.at(target, name, spec);
+    Optional<SupervisorStatusReply> status = status(name);
+    List<DiagnosticFinding> findings =
+        status.map(reply -> reply.findings(RemedyConnection.of(spec))).orElse(List.of());
+    List<DiagnosticFinding> hidden = HiddenObstacles.among(findings);
     if (!target.wantsJson()) {
       outages.print(out(), hasColours());
       if (!hidden.isEmpty()) {
@@ -69,6 +77,55 @@ public final class WhatIfCommand extends ClientCommand {
         out().println();
       }
     }
+    boolean isRedisSentinel =
+        lostZone.isEmpty()
+            && status.filter(SupervisorStatusReply::comesFromRedisSentinel).isPresent();
+    List<Map<String, Object>> forecasts =
+        isRedisSentinel ? ofRedisSentinel(name, findings, text) : ofSupervisor(name, hidden, text);
+    if (target.wantsJson()) {
+      ResultPrinter.json(out(), "ForecastList", forecasts);
+    }
+    boolean good = forecasts.stream().allMatch(f -> GOOD.contains(text(f, "outcome")));
+    return good && !outages.isAnyStuck() && hidden.isEmpty() ? 0 : NO_FAILOVER_STATUS;
+  }
+
+  /** Empty if the request fails, so that the forecast is still shown. */
+  private Optional<SupervisorStatusReply> status(Optional<String> name) {
+    try {
+      return Optional.of(SupervisorStatusReply.of(target, name));
+    } catch (CommandFailedException e) {
+      return Optional.empty();
+    }
+  }
+
+  private List<Map<String, Object>> ofRedisSentinel(
+      Optional<String> name, List<DiagnosticFinding> findings, PrintWriter text) {
+    List<Map<String, Object>> forecasts =
+        RedisSentinelReader.read(target, name, SupervisorStatusReply.TIMEOUT)
+            .map(RedisSentinelState::forecasts)
+            .orElse(List.of());
+    Terminal terminal = Terminal.current();
+    for (Map<String, Object> forecast : forecasts) {
+      print(text, forecast);
+      List<DiagnosticFinding> losses =
+          findings.stream()
+              .filter(
+                  f ->
+                      f.master().equals(text(forecast, "name"))
+                          && RedisSentinelLosses.CODES.contains(f.code()))
+              .toList();
+      if (!losses.isEmpty()) {
+        text.println("  losses that Redis Sentinel allows in this group:");
+        losses.forEach(loss -> terminal.println(text, "    " + loss.text()));
+      }
+      forecast.put("precheck", List.of());
+      forecast.put("findings", losses);
+    }
+    return forecasts;
+  }
+
+  private List<Map<String, Object>> ofSupervisor(
+      Optional<String> name, List<DiagnosticFinding> hidden, PrintWriter text) {
     List<Map<String, Object>> forecasts = new ArrayList<>();
     try (SupervisorConnection session = target.open(ConnectionOptions.FORECAST_TIMEOUT)) {
       for (String master : name.map(List::of).orElseGet(target::masters)) {
@@ -86,11 +143,7 @@ public final class WhatIfCommand extends ClientCommand {
         forecasts.add(forecast);
       }
     }
-    if (target.wantsJson()) {
-      ResultPrinter.json(out(), "ForecastList", forecasts);
-    }
-    boolean good = forecasts.stream().allMatch(f -> GOOD.contains(text(f, "outcome")));
-    return good && !outages.isAnyStuck() && hidden.isEmpty() ? 0 : NO_FAILOVER_STATUS;
+    return forecasts;
   }
 
   /** Reads alternating names and values. A list value holds one such list per node. */
@@ -138,7 +191,8 @@ public final class WhatIfCommand extends ClientCommand {
           text(f, "obstacle-milliseconds"),
           text(f, "obstacle"));
       String command = text(f, "obstacle-command");
-      String price = command.startsWith("sentinel failover ") ? ", and lose what the replicas lack" : "";
+      String price =
+          command.startsWith("sentinel failover ") ? ", and lose what the replicas lack" : "";
       ResultPrinter.line(out, "  to end that%s: %s", price, command);
     }
     String all = " of " + text(f, "voters");

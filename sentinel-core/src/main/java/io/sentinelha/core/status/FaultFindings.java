@@ -1,14 +1,14 @@
 package io.sentinelha.core.status;
 
-import io.sentinelha.core.whatif.Confirmations;
-import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.Account;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.HelloMessage;
 import io.sentinelha.core.engine.IgnoredHello;
+import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PeerView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.core.status.Finding.Impact;
+import io.sentinelha.core.whatif.Confirmations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -97,11 +97,14 @@ final class FaultFindings {
   }
 
   private String consequence(Finding obstacle) {
-    return obstacle.code().equals("no-replica") && FailoverObstacles.hasEligibleReplica(master)
-        ? "a failover would wait "
+    if (!obstacle.code().equals("no-replica") || !FailoverObstacles.hasEligibleReplica(master)) {
+      return "no failover would happen: ";
+    }
+    return facts.observed().isRedisSentinel()
+        ? "a failover would lose writes: "
+        : "a failover would wait "
             + master.settings().maxFailoverDelayMillis() / 1_000
-            + " s for the master, and then lose writes: "
-        : "no failover would happen: ";
+            + " s for the master, and then lose writes: ";
   }
 
   private Finding outage(Optional<Finding> ofRunningMaster) {
@@ -138,7 +141,9 @@ final class FaultFindings {
   }
 
   private String explain() {
-    return facts.commands().sentinel("explain --master");
+    return facts.observed().isRedisSentinel()
+        ? "the sentinels' logs"
+        : facts.commands().sentinel("explain --master");
   }
 
   private Optional<Finding> disagreement() {

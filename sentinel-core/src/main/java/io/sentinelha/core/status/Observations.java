@@ -1,8 +1,8 @@
 package io.sentinelha.core.status;
 
-import io.sentinelha.core.whatif.Confirmations;
-import io.sentinelha.core.engine.model.OffsetLog;
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.model.OffsetLog;
+import io.sentinelha.core.whatif.Confirmations;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -21,6 +21,8 @@ import java.util.function.Function;
  * @param findings about the process, its machine and its cluster
  * @param network what new connections to the nodes and peers meet
  * @param offsets the recent offsets of each master, by its name
+ * @param isRedisSentinel whether all this was read from a Redis Sentinel, which needs other
+ *     remedies
  */
 public record Observations(
     String connection,
@@ -30,7 +32,8 @@ public record Observations(
     Function<String, Optional<Switch>> lastSwitch,
     List<Finding> findings,
     Network network,
-    Map<String, OffsetLog> offsets) {
+    Map<String, OffsetLog> offsets,
+    boolean isRedisSentinel) {
 
   public static final Observations NONE =
       new Observations("", false, Map.of(), Map.of(), name -> Optional.empty(), List.of());
@@ -55,12 +58,44 @@ public record Observations(
       Function<String, Optional<Switch>> lastSwitch,
       List<Finding> findings,
       Network network) {
-    this(connection, nodesUseTls, refusals, minReplicas, lastSwitch, findings, network, Map.of());
+    this(
+        connection,
+        nodesUseTls,
+        refusals,
+        minReplicas,
+        lastSwitch,
+        findings,
+        network,
+        Map.of(),
+        false);
   }
 
   /** A copy with what is known about the replicas' confirmations. */
   public Observations with(Confirmations.Evidence evidence) {
-    return new Observations(connection, nodesUseTls, refusals, evidence.minReplicas(), lastSwitch, findings, network, evidence.offsets());
+    return new Observations(
+        connection,
+        nodesUseTls,
+        refusals,
+        evidence.minReplicas(),
+        lastSwitch,
+        findings,
+        network,
+        evidence.offsets(),
+        isRedisSentinel);
+  }
+
+  /** What is known of a Redis Sentinel that these options reach. */
+  public static Observations ofRedisSentinel(String connection) {
+    return new Observations(
+        connection,
+        false,
+        Map.of(),
+        Map.of(),
+        name -> Optional.empty(),
+        List.of(),
+        Network.UNKNOWN,
+        Map.of(),
+        true);
   }
 
   Confirmations.Evidence evidence() {

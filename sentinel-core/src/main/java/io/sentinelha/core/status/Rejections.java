@@ -18,6 +18,8 @@ public final class Rejections {
   /** Errors for single commands; the node may serve the supervisor otherwise. */
   private static final Pattern ONE_COMMAND = Pattern.compile(".*(NOPERM|unknown (sub)?command).*");
 
+  private static final String UNKNOWN_ERROR = "an error in reply to PING";
+
   private Rejections() {}
 
   /** Whether this error shows that a node would refuse its promotion. */
@@ -30,7 +32,7 @@ public final class Rejections {
   static Optional<String> of(MasterFacts facts, NodeView node) {
     String refusal = facts.refusal(node.address());
     if (node.link().isRefusing(facts.now())) {
-      return Optional.of(refusal.isEmpty() ? "an error in reply to PING" : refusal);
+      return Optional.of(refusal.isEmpty() ? UNKNOWN_ERROR : refusal);
     }
     // A node that cannot save still accepts hellos, which count as valid replies.
     boolean isCurrent = node.isDown() || !node.link().connected() || refusal.startsWith("MISCONF");
@@ -77,6 +79,9 @@ public final class Rejections {
 
   /** What to do about an error of a node or a peer. */
   public static String remedy(String refusal) {
+    if (refusal.equals(UNKNOWN_ERROR)) {
+      return "check auth-user and auth-pass, and see its log";
+    }
     if (refusal.contains(PeerNames.MISMATCH)) {
       return "issue it a certificate with that name, or correct the name that is required";
     }

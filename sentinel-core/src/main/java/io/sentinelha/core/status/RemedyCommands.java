@@ -39,7 +39,9 @@ public record RemedyCommands(String name, Credentials nodeLogin, Observations ob
 
   /** Makes all supervisors forget a replica or a supervisor. */
   String remove(String subcommand, Endpoint member) {
-    return sentinel(subcommand, quote(member.toString()));
+    return observed.isRedisSentinel()
+        ? sentinel("reset --all")
+        : sentinel(subcommand, quote(member.toString()));
   }
 
   /** Changes a setting of this master on all its supervisors. */

@@ -1,15 +1,14 @@
 package io.sentinelha.core.status;
 
-import io.sentinelha.core.whatif.Confirmations;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.LeftAlone;
-import java.util.List;
-import io.sentinelha.core.engine.SupervisorView.NodeView;
-import java.util.Optional;
-import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.core.engine.Role;
-import java.util.stream.Stream;
+import io.sentinelha.core.engine.SupervisorView.NodeView;
+import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.core.whatif.Confirmations;
+import java.util.List;
+import java.util.Optional;
 
 /** Finds the nodes that take writes besides the master, and says how to keep those writes. */
 final class SecondMasters {
@@ -39,12 +38,14 @@ final class SecondMasters {
           node.address() + " also reports the master role, but takes no writes",
           "wait for the supervisors to make it a replica");
     }
-    return Finding.critical(
-            CODE,
-            node.address() + " takes writes besides the master " + facts.master().address(),
-            "stop writing to it: within seconds, or when a pause ends, it becomes a replica and"
-                + " loses those writes. To keep them, take it out of the group")
-        .withLastResort(facts.commands().remove("remove-replica", node.address()));
+    String text = node.address() + " takes writes besides the master " + facts.master().address();
+    String stop =
+        "stop writing to it: within seconds, or when a pause ends, it becomes a"
+            + " replica and loses those writes";
+    return facts.observed().isRedisSentinel()
+        ? Finding.critical(CODE, text, stop)
+        : Finding.critical(CODE, text, stop + ". To keep them, take it out of the group")
+            .withLastResort(facts.commands().remove("remove-replica", node.address()));
   }
 
   /** For a node that takes writes while the master is down, but does not continue its data. */
@@ -52,13 +53,16 @@ final class SecondMasters {
     return Finding.critical(
         CODE,
         node.address() + " takes writes as a master, and may lack the group's data",
-        "stop writing to it, and copy what you need: it loses its data when it is made a replica");
+        "stop writing to it, and copy what you need: it loses its data when it "
+            + "is made a replica");
   }
 
   /** The replica that an operator has promoted by hand, while the master is down. */
   static Optional<NodeView> promotedByHand(MasterFacts facts) {
     Optional<History> former = facts.master().node().history();
-    return facts.master().replicas().stream().filter(node -> includes(facts.confirmations(), node)).filter(
+    return facts.master().replicas().stream()
+        .filter(node -> includes(facts.confirmations(), node))
+        .filter(
             node ->
                 node.history()
                     .filter(own -> own.forkedAt() > 0)
@@ -79,9 +83,14 @@ final class SecondMasters {
     String text =
         "master %s is DOWN, and %s takes writes in its place without the supervisors having promoted it"
             .formatted(master, at);
-    String remedy = "do not let %s return yet: %s would become its replica and lose those writes. To keep them, and give up any that only the old master has, ".formatted(master, at);
+    String remedy =
+        "do not let %s return yet: %s would become its replica and lose those writes. To keep them, and give up any that only the old master has, "
+            .formatted(master, at);
     List<String> ahead = aheadOf(facts.master(), promoted);
-    if (!canForce || !facts.master().eligibilityOf(promoted).canBeForced()) {
+    // Redis Sentinel does not prefer a replica that was promoted.
+    if (!canForce
+        || facts.observed().isRedisSentinel()
+        || !facts.master().eligibilityOf(promoted).canBeForced()) {
       return Finding.critical(
           FaultFindings.OUTAGE,
           text,
@@ -89,7 +98,8 @@ final class SecondMasters {
     }
     String failover = facts.commands().sentinel("failover");
     return ahead.isEmpty()
-        ? Finding.critical(FaultFindings.OUTAGE, text, remedy + "make it the group's master").withCommand(failover)
+        ? Finding.critical(FaultFindings.OUTAGE, text, remedy + "make it the group's master")
+            .withCommand(failover)
         : Finding.critical(
             FaultFindings.OUTAGE,
             text,
@@ -110,7 +120,8 @@ final class SecondMasters {
                         other ->
                             node.reportedRole() == Role.PRIMARY
                                 ? other.previousId().equals(own.previousId())
-                                : other.id().equals(own.previousId()) && node.offset() >= own.forkedAt())
+                                : other.id().equals(own.previousId())
+                                    && node.offset() >= own.forkedAt())
                     .isPresent())
         .filter(node -> !node.follows().equals(Optional.of(promoted.address())))
         .map(node -> node.address().toString())

@@ -1,13 +1,13 @@
 package io.sentinelha.core.status;
 
-import io.sentinelha.core.whatif.Confirmations;
-import java.util.Optional;
 import io.sentinelha.core.engine.Guard;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.core.whatif.Confirmations;
 import io.sentinelha.quorum.Ballot;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Finds weaknesses in a group's quorum, replicas and guard that would matter in a failure. */
@@ -87,11 +87,17 @@ final class SetupFindings {
     boolean priorityDecides = !master.settings().offsetFirst() && !master.settings().isLossless();
     if (priorityDecides && eligible.stream().map(NodeView::priority).distinct().count() > 1) {
       found.add(
-          Finding.advice(
+          commands.observed().isRedisSentinel()
+              ? Finding.advice(
                   "priorities-differ",
-                  "priorities differ: within priority-max-lag, the preferred replica is promoted even if another has more writes",
-                  "if writes matter more")
-              .withCommand(commands.set("promotion-order", "offset")));
+                  "priorities differ: the preferred replica is promoted, however many "
+                      + "writes it lacks",
+                  "give the replicas one priority. Sentinel HA passes over a replica that lags")
+              : Finding.advice(
+                      "priorities-differ",
+                      "priorities differ: within priority-max-lag, the preferred replica is promoted even if another has more writes",
+                      "if writes matter more")
+                  .withCommand(commands.set("promotion-order", "offset")));
     }
     String host = master.address().host();
     if (!eligible.isEmpty()
@@ -110,12 +116,16 @@ final class SetupFindings {
     long downAfter = master.settings().downAfterMillis();
     if (!guard.isOn()) {
       if (replicas > 1 && master.node().goodReplicas() < 0) {
+        String text = "a partitioned master keeps accepting writes, which a failover then discards";
         found.add(
-            Finding.advice(
+            commands.observed().isRedisSentinel()
+                ? Finding.advice(
                     "no-guard",
-                    "a partitioned master keeps accepting writes, which a failover then discards",
-                    "")
-                .withCommand(commands.set("write-safety", "guarded")));
+                    text,
+                    "set min-replicas-to-write 1 and min-replicas-max-lag 3 on every "
+                        + "server. Sentinel HA maintains them with write-safety guarded")
+                : Finding.advice("no-guard", text, "")
+                    .withCommand(commands.set("write-safety", "guarded")));
       }
       return;
     }
@@ -137,8 +147,13 @@ final class SetupFindings {
     Confirmations group = facts.confirmations();
     int needed = group.needed(group.successor().orElse(facts.master().node()));
     int replicas = facts.master().replicas().size();
-    String text = "the guard needs %s of %s replicas: after a failover the new master refuses writes".formatted(needed, replicas);
-    String remedy = "while the master takes writes, add a replica. A lower min-replicas-to-write would keep fewer copies of each write";
-    return Optional.of(Finding.advice(GUARD_TIGHT, text, remedy)).filter(any -> needed > 0 && needed >= replicas);
+    String text =
+        "the guard needs %s of %s replicas: after a failover the new master refuses writes"
+            .formatted(needed, replicas);
+    String remedy =
+        "while the master takes writes, add a replica. A lower "
+            + "min-replicas-to-write would keep fewer copies of each write";
+    return Optional.of(Finding.advice(GUARD_TIGHT, text, remedy))
+        .filter(any -> needed > 0 && needed >= replicas);
   }
 }

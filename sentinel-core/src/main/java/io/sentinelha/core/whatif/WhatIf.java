@@ -36,13 +36,16 @@ public final class WhatIf {
   }
 
   /** The same, with what else is known about the replicas' confirmations. */
-  public static Optional<Forecast> of(SupervisorView view, String name, Confirmations.Evidence evidence, long now) {
+  public static Optional<Forecast> of(
+      SupervisorView view, String name, Confirmations.Evidence evidence, long now) {
     return Optional.ofNullable(view.primaries().get(name))
         .map(
             master ->
                 master.isFailingOver()
                     ? underWay(view, master)
-                    : forecast(view, master, Set.of(), now).checkingWrites(new Confirmations(master, evidence, now), master.address()::equals));
+                    : forecast(view, master, Set.of(), now)
+                        .checkingWrites(
+                            new Confirmations(master, evidence, now), master.address()::equals));
   }
 
   static Forecast underWay(SupervisorView view, PrimaryView master) {
@@ -70,7 +73,9 @@ public final class WhatIf {
         needed(view, master),
         0,
         Optional.empty(),
-        peers, List.of(), "");
+        peers,
+        List.of(),
+        "");
   }
 
   static Forecast forecast(SupervisorView view, PrimaryView master, Set<Endpoint> lost, long now) {
@@ -92,7 +97,8 @@ public final class WhatIf {
         tiltMillis(view, now),
         end.obstacle(),
         peers,
-        inOrderOf(master, end.verdicts(), now), "");
+        inOrderOf(master, end.verdicts(), now),
+        "");
   }
 
   private static Outcome outcome(
@@ -113,7 +119,7 @@ public final class WhatIf {
     };
   }
 
-  private static int needed(SupervisorView view, PrimaryView master) {
+  static int needed(SupervisorView view, PrimaryView master) {
     int majority = Ballot.majority(view.voters(master));
     return Math.max(majority, master.settings().quorum());
   }
@@ -136,7 +142,7 @@ public final class WhatIf {
         peer.runId(), peer.address(), agrees, votes, describe(peer, agrees, now));
   }
 
-  private static String describe(PeerView peer, boolean agrees, long now) {
+  static String describe(PeerView peer, boolean agrees, long now) {
     if (peer.isInTilt() && !peer.isDown()) {
       return "is in tilt mode: would vote, but not agree that the master is down";
     }
@@ -152,7 +158,7 @@ public final class WhatIf {
     return "unreachable: silent for " + (now - peer.link().lastValidReply()) + " ms";
   }
 
-  private static long tiltMillis(SupervisorView view, long now) {
+  static long tiltMillis(SupervisorView view, long now) {
     long period = view.periods().getOrDefault(TunablePeriod.TILT_PERIOD.wireName(), 0L);
     return view.tiltSince() < 0 ? 0 : Math.max(0, view.tiltSince() + period - now);
   }
