@@ -24,7 +24,9 @@ public enum DataOrder {
   public static DataOrder of(NodeData data, NodeData other) {
     OptionalLong progress = data.progressIn(other);
     if (progress.isEmpty()) {
-      return lacks(data, other) ? EMPTY : lacks(other, data) ? AHEAD : UNKNOWN;
+      return isEmptyBeside(data, other, 0)
+          ? EMPTY
+          : isEmptyBeside(other, data, 0) ? AHEAD : UNKNOWN;
     }
     long common = Math.min(progress.getAsLong(), other.offset());
     if (data.offset() > common) {
@@ -39,10 +41,14 @@ public enum DataOrder {
   }
 
   /**
-   * Key counts alone prove nothing, since keys expire and are deleted. They only confirm an empty
-   * start, which INFO cannot tell from the start on an append-only file with an empty base.
+   * Whether a node started empty and has not received the other's keys. This is the engine's only
+   * test by key count. Counts alone prove nothing, since keys expire and are deleted. They confirm
+   * an empty start, which INFO cannot tell from the start on an append-only file with an empty
+   * base.
+   *
+   * @param unseenChanges made before the node was first seen; each may have deleted a key
    */
-  private static boolean lacks(NodeData data, NodeData other) {
+  public static boolean isEmptyBeside(NodeData data, NodeData other, long unseenChanges) {
     if (!data.startedEmpty() || data.keys().isEmpty()) {
       return false;
     }
@@ -50,6 +56,7 @@ public enum DataOrder {
         data.stats().load() == KeyStats.Load.UNKNOWN && !data.wasEmptied();
     long expected =
         other.keys().orElse(0) - (mayHaveExpiredUncounted ? other.stats().expiring() : 0);
-    return 2 * (data.keys().getAsLong() + data.stats().dropped()) < expected;
+    long explained = Math.max(unseenChanges, data.keys().getAsLong() + data.stats().dropped());
+    return 2 * explained < expected && data.progressIn(other).isEmpty();
   }
 }

@@ -60,6 +60,7 @@ public enum EventName {
   SET("+set"),
   SLAVE("+slave", Level.NOTICE),
   SLAVE_CATCH_UP("+slave-catch-up"),
+  SLAVE_DATA_DISCARDED("+slave-data-discarded"),
   SLAVE_DETACHED("+slave-detached", Level.NOTICE),
   SLAVE_LEFT_ALONE("+slave-left-alone"),
   SLAVE_RECONF_DONE("+slave-reconf-done", Level.NOTICE),

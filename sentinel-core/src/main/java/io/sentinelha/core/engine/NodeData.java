@@ -78,18 +78,6 @@ public record NodeData(
     return ids().anyMatch(id::equals);
   }
 
-  /**
-   * Whether a process that has just started may have loaded what its predecessor had. An
-   * append-only file has no replication ID, so only a very different number of keys disproves that.
-   */
-  public boolean mayBeReloadOf(NodeData earlier) {
-    long loaded = keys.orElse(0) + stats.dropped();
-    long had = earlier.keys.orElse(0);
-    boolean areAlike = had > 0 && had <= 2 * loaded && loaded <= 2 * had;
-    return sharesIdWith(earlier)
-        || (stats.isAppendOnly() && earlier.stats.isAppendOnly() && !startedEmpty() && areAlike);
-  }
-
   private Stream<String> ids() {
     return history.stream()
         .flatMap(h -> hasForked() ? Stream.of(h.id(), h.previousId()) : Stream.of(h.id()))

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** No REPLICAOF erases data that nothing else has. */
+/** No REPLICAOF erases a server that belongs elsewhere, or data that the master started without. */
 final class LeftAloneTest extends StockScenario {
 
   @ParameterizedTest
@@ -297,43 +297,6 @@ final class LeftAloneTest extends StockScenario {
   }
 
   @Test
-  void theWritesOfAnEmptiedMasterAreKeptWhenAnEmptyReplicaReplacesIt() {
-    SimulatedDataServer master = start(1, SETTINGS);
-    SimulatedDataServer replica = world.data(2);
-    master.kill();
-    replica.kill();
-    replica.restart(StartupData.EMPTY);
-    world.supervisors().forEach(s -> world.network.cut(s, master));
-    world.network.cut(replica, master);
-    master.restart(StartupData.EMPTY);
-    int write = world.newWrite();
-    master.write(write);
-    master.addExpiringKeys(100);
-    awaitMaster(replica, DELAY_MILLIS + FAILOVER_MILLIS);
-    world.network.heal();
-    world.run(60_000);
-
-    assertThat(master.data().contains(write)).isTrue();
-  }
-
-  @Test
-  void aFormerMasterIsNotUnrelatedBecauseANewReplicaHasAttachedToIt() {
-    SimulatedDataServer former = start(1, SETTINGS);
-    former.isAppendOnly = true;
-    world.run(11_000);
-    former.kill();
-    awaitMaster(world.data(2), FAILOVER_MILLIS);
-    world.supervisors().forEach(s -> world.network.cut(s, former));
-    world.addGroup("template", 0);
-    world.dataOf("template").get(0).replicaOf(Optional.of(former.address));
-    former.restart();
-    world.run(3_000);
-    world.network.heal();
-
-    world.runUntil("it is a replica", former::isLinked, 20_000);
-  }
-
-  @Test
   void aReplicaThatForgotItsMasterIsNotUnrelatedBecauseOfItsOwnReplica() {
     start(1, SETTINGS);
     SimulatedDataServer replica = world.data(2);
@@ -341,6 +304,7 @@ final class LeftAloneTest extends StockScenario {
     world.run(11_000);
     world.addGroup("chained", 0);
     world.dataOf("chained").get(0).replicaOf(Optional.of(replica.address));
+    world.run(11_000);
     replica.kill();
     replica.forgetMaster();
     replica.restart();

@@ -27,6 +27,7 @@ public final class SimulatedDataServer extends SimulatedHost {
 
   private static final long CRON_MILLIS = 1_000;
   private static final int SNAPSHOT_CRONS = 5;
+  private static final Endpoint UNRELATED_REPLICA = new Endpoint("10.7.0.1", 6379);
 
   /** The name of the monitored master whose group it belongs to. */
   public final String group;
@@ -166,7 +167,7 @@ public final class SimulatedDataServer extends SimulatedHost {
     follows = Optional.empty();
   }
 
-  /** Starts the master of another application at the address of this dead server. */
+  /** Starts another application's master, which has a replica, at this dead server's address. */
   public void giveAddressAway() {
     forgetMaster();
     isAppendOnly = false;
@@ -649,6 +650,9 @@ public final class SimulatedDataServer extends SimulatedHost {
   /** Its INFO reply. */
   NodeInfo info() {
     List<Endpoint> replicas = replication.attached();
+    if (isUnrelated && promotedAt < startedAt) {
+      replicas.add(UNRELATED_REPLICA);
+    }
     boolean replica = follows.isPresent();
     History history = lacksReplicationId ? new History(runId, "", 0, -1) : data.history();
     return new NodeInfo(

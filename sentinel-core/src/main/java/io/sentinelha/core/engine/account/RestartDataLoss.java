@@ -6,6 +6,7 @@ import io.sentinelha.core.engine.Account.Moment;
 import io.sentinelha.core.engine.Account.Outcome;
 import io.sentinelha.core.engine.Account.Standing;
 import io.sentinelha.core.engine.Account.What;
+import io.sentinelha.core.engine.DataOrder;
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.History;
@@ -86,16 +87,12 @@ final class RestartDataLoss {
   /** Up to which offset the master still has its former data; empty if unknown. */
   private OptionalLong kept(MasterProgress had) {
     OptionalLong continued = LossEstimate.continuedFrom(master.node(), had.stream());
-    return continued.isEmpty() && isEmptied(had) ? OptionalLong.of(0) : continued;
+    return continued.isEmpty() && isEmptied() ? OptionalLong.of(0) : continued;
   }
 
-  /**
-   * Whether the master restarted empty. It may have new keys by now, but after loading an AOF,
-   * which has no replication ID, it would have about as many as before.
-   */
-  private boolean isEmptied(MasterProgress had) {
-    OptionalLong keys = master.node().info().keys();
-    return keys.isPresent() && keys.getAsLong() < (had.keys().orElse(0) + 1) / 2;
+  private boolean isEmptied() {
+    DataNode node = master.node();
+    return DataOrder.isEmptyBeside(node.data(), node.restartTracker.before(), 0);
   }
 
   /** Whether the master has less than before, or that cannot be ruled out. */
@@ -103,7 +100,7 @@ final class RestartDataLoss {
     boolean hadNothing = had.keys().equals(OptionalLong.of(0));
     OptionalLong kept = kept(had);
     return !hadNothing
-        && (isEmptied(had) || kept.isEmpty() || kept.getAsLong() < had.offset().orElse(0));
+        && (isEmptied() || kept.isEmpty() || kept.getAsLong() < had.offset().orElse(0));
   }
 
   private void recordIfLost(MasterProgress had) {

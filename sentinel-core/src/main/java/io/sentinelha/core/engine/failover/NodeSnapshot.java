@@ -18,7 +18,6 @@ import java.util.Optional;
  * A snapshot of one node: the input of {@link ReplicaSelection}.
  *
  * @param isAlias its address leads to the master's process
- * @param isRecovering it restarted, and has not yet reached the offset that the master had then
  * @param zone empty if it is not known
  * @param isRequested a switchover names it, which overrides zone-policy
  * @param isUnrelated an unrelated server seems to have taken its address
@@ -32,7 +31,6 @@ public record NodeSnapshot(
     long lastDownAt,
     LinkView link,
     boolean isAlias,
-    boolean isRecovering,
     boolean refusedPromotion,
     String zone,
     boolean isRequested,
@@ -51,7 +49,6 @@ public record NodeSnapshot(
         node.health.lastDownAt,
         node.link.view(),
         node.isAliasOf(master.node()),
-        !node.recovery.isComplete(),
         node.task.refusedPromotion,
         ZoneLookup.of(master, node),
         master
@@ -72,7 +69,6 @@ public record NodeSnapshot(
         lastDownAt,
         link,
         isAlias,
-        isRecovering,
         refusedPromotion,
         zone,
         true,

@@ -51,7 +51,7 @@ class RedisSelectionStrategy implements SelectionStrategy {
   @Override
   public void replace(Selecting selecting) {
     SelectionContext selection = new SelectionContextFactory(ctx, master).current();
-    if (SelectionDelay.awaitsFreshInfo(ctx, selecting, selection)) {
+    if (SelectionDelay.awaitsFreshInfo(ctx, selecting, selection, master.node().link.isRefused())) {
       return;
     }
     Optional<DataNode> best = new SelectionContextFactory(ctx, master).bestReplica();

@@ -25,7 +25,7 @@ final class ReplicaData {
   /** Why a replica may lack more than the master's last writes, the least serious first. */
   enum Doubt {
     NONE(""),
-    CATCHING_UP("has restarted, and has not caught up yet"),
+
     FULL_SYNC("its full sync is unfinished"),
     NEVER_SYNCED("not synchronized since it restarted or was demoted"),
     OTHER_HISTORY("has not replicated from this master"),
@@ -81,20 +81,9 @@ final class ReplicaData {
     if (r.info().wasNeverSynced()) {
       return Doubt.NEVER_SYNCED;
     }
-    if (c.groupData().history().isPresent() && !r.data().hasIdOf(c.groupData())) {
-      return Doubt.OTHER_HISTORY;
-    }
-    boolean isCatchingUp =
-        r.isRecovering()
-            && !c.masterState().isGone()
-            && c.replicas().stream()
-                .noneMatch(
-                    o ->
-                        !o.isRecovering()
-                            && !o.isDown()
-                            && o.data().hasIdOf(r.data())
-                            && o.offset() <= r.offset());
-    return isCatchingUp ? Doubt.CATCHING_UP : Doubt.NONE;
+    boolean isInOtherHistory =
+        c.groupData().history().isPresent() && !r.data().hasIdOf(c.groupData());
+    return isInOtherHistory ? Doubt.OTHER_HISTORY : Doubt.NONE;
   }
 
   /** Whether an operator, or a leader that then failed, has promoted it during this outage. */

@@ -13,7 +13,7 @@ import io.sentinelha.core.engine.model.MonitoredMaster;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** The one place that makes a node a replica. It never erases data that nothing else has. */
+/** The one place that makes a node a replica. It spares the nodes that are left alone. */
 public record RoleCommands(EngineContext ctx, MonitoredMaster master) {
 
   /** Why a node must not be made a replica of another; empty if it may. */

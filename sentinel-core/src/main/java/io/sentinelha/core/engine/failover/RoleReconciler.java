@@ -134,6 +134,13 @@ public record RoleReconciler(EngineContext ctx, MonitoredMaster master) {
         && new RoleCommands(ctx, master).replicaOf(node, master.node())) {
       node.roleRetry.sent(ctx.now);
       master.events.publish(event, node);
+      if (node.data().hasKeys()
+          && !node.info().isReplica()
+          && !node.data().sharesIdWith(master.node().data())) {
+        // It may be another application's server, which INFO cannot tell from a restarted replica.
+        master.events.publish(
+            EventName.SLAVE_DATA_DISCARDED, node, " keys " + node.data().keys().orElse(0));
+      }
     }
   }
 

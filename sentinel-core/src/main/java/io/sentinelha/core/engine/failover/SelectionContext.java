@@ -12,6 +12,8 @@ import java.util.Set;
  * Everything that the choice of a replica depends on, as {@link SelectionContextFactory} captures
  * it.
  *
+ * @param excusedMillis for how long the master's guard has bounded the writes that replicas can
+ *     miss
  * @param groupData the data that a successor should have: usually the master's, as last seen
  * @param adopted the node from which the others already replicate, if that is not the master
  * @param offsetFirst whether the offset goes before the priority for every replica
@@ -22,7 +24,7 @@ public record SelectionContext(
     long now,
     Occasion occasion,
     NodeSnapshot master,
-    MasterState masterState,
+    long excusedMillis,
     List<NodeSnapshot> replicas,
     PrimarySettings settings,
     long pingPeriod,
@@ -44,14 +46,6 @@ public record SelectionContext(
     /** An operator ends an outage, with any replica that can be promoted. */
     FORCED
   }
-
-  /**
-   * What is known of the master's process.
-   *
-   * @param isGone it refuses connections
-   * @param excusedMillis for how long its guard has bounded the writes that replicas can miss
-   */
-  public record MasterState(boolean isGone, long excusedMillis) {}
 
   // Redis Sentinel's factors.
   private static final long RECENT_PINGS = 5;
@@ -79,7 +73,6 @@ public record SelectionContext(
     // From the last reply: a supervisor in tilt marks the master as down long after it failed.
     long down =
         master.isDown() ? now - Math.min(master.downSince(), master.link().lastValidReply()) : 0;
-    return Math.max(down, masterState.excusedMillis)
-        + DOWN_AFTER_PERIODS * settings.downAfterMillis();
+    return Math.max(down, excusedMillis) + DOWN_AFTER_PERIODS * settings.downAfterMillis();
   }
 }

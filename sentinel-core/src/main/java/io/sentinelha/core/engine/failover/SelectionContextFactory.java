@@ -4,7 +4,6 @@ import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.NodeData;
 import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.engine.context.EngineContext;
-import io.sentinelha.core.engine.failover.SelectionContext.MasterState;
 import io.sentinelha.core.engine.failover.SelectionContext.Occasion;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover;
@@ -14,7 +13,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Builds the {@link SelectionContext} of a group from the engine's state. */
@@ -27,7 +25,7 @@ public record SelectionContextFactory(EngineContext ctx, MonitoredMaster master)
 
   /** The replica that SENTINEL FAILOVER would promote now. */
   public Optional<DataNode> bestIfForced() {
-    return best(create(occasion(true), master.node().link.isRefused()));
+    return best(create(occasion(true)));
   }
 
   private Optional<DataNode> best(SelectionContext c) {
@@ -37,12 +35,12 @@ public record SelectionContextFactory(EngineContext ctx, MonitoredMaster master)
   /** The group at this moment. */
   public SelectionContext current() {
     boolean isForced = master.activeFailover().filter(Failover.Active::forced).isPresent();
-    return create(occasion(isForced), master.node().link.isRefused());
+    return create(occasion(isForced));
   }
 
   /** The group as a failover would find it: a master that is up is assumed to have crashed. */
   public SelectionContext atFailover() {
-    return create(Occasion.OUTAGE, master.node().link.isRefused() || !master.isDown());
+    return create(Occasion.OUTAGE);
   }
 
   private Occasion occasion(boolean isForced) {
@@ -55,13 +53,13 @@ public record SelectionContextFactory(EngineContext ctx, MonitoredMaster master)
     return master.isDown() ? Occasion.OUTAGE : Occasion.PLANNED;
   }
 
-  private SelectionContext create(Occasion occasion, boolean isGone) {
+  private SelectionContext create(Occasion occasion) {
     boolean offsetFirst = master.settings().offsetFirst() || master.settings().isLossless();
-    SelectionContext usual = capture(occasion, isGone, offsetFirst);
-    return wouldLoseWrites(usual) ? capture(occasion, isGone, true) : usual;
+    SelectionContext usual = capture(occasion, offsetFirst);
+    return wouldLoseWrites(usual) ? capture(occasion, true) : usual;
   }
 
-  private SelectionContext capture(Occasion occasion, boolean isGone, boolean offsetFirst) {
+  private SelectionContext capture(Occasion occasion, boolean offsetFirst) {
     NodeSnapshot current = NodeSnapshot.of(master, master.node());
     List<NodeSnapshot> replicas =
         master.replicas().stream().map(node -> NodeSnapshot.of(master, node)).toList();
@@ -71,7 +69,7 @@ public record SelectionContextFactory(EngineContext ctx, MonitoredMaster master)
         ctx.now,
         occasion,
         current,
-        new MasterState(isGone, master.writeRefusal.excusedMillis(master.settings(), ctx.now)),
+        master.writeRefusal.excusedMillis(master.settings(), ctx.now),
         replicas,
         master.settings(),
         ctx.tuning.of(TunablePeriod.PING_PERIOD),
@@ -90,11 +88,11 @@ public record SelectionContextFactory(EngineContext ctx, MonitoredMaster master)
   private NodeData groupData(NodeSnapshot current, List<NodeSnapshot> replicas) {
     boolean hasLostData = master.topology.hasLostData();
     NodeData seen = hasLostData ? master.node().restartTracker.before() : current.data();
-    Predicate<DataNode> isUnrelated = master.topology.unrelatedData();
+
     Stream<NodeSnapshot> others =
         replicas.stream()
             .filter(r -> !r.isDown() && r.data().history().isPresent())
-            .filter(r -> master.replica(r.address()).filter(isUnrelated).isEmpty());
+            .filter(r -> !r.isUnrelated());
     if (seen.history().isEmpty()) {
       // The replicas are the only witnesses. One that has synced from an emptied master is none.
       return others

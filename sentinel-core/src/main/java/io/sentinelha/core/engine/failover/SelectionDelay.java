@@ -13,14 +13,13 @@ final class SelectionDelay {
 
   /** Whether fresher INFO replies are expected soon. */
   static boolean awaitsFreshInfo(
-      EngineContext ctx, Selecting selecting, SelectionContext selection) {
-
+      EngineContext ctx, Selecting selecting, SelectionContext selection, boolean isMasterGone) {
     boolean mayWait = !ctx.isDue(selecting.since() + Timings.DECISION_POLL);
     if (mayWait && isInfoMissing(selecting.began(), selection)) {
       return true;
     }
     boolean mayDrain = !ctx.isDue(selecting.since() + Timings.STREAM_END);
-    return mayDrain && selection.masterState().isGone() && isAnyReplicaDraining(selection);
+    return mayDrain && isMasterGone && isAnyReplicaDraining(selection);
   }
 
   /**

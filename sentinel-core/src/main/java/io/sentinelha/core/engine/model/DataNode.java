@@ -11,6 +11,7 @@ import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -30,9 +31,6 @@ public final class DataNode {
   public final GuardPoll guardPoll = new GuardPoll();
   public final StaleMasterPause pause = new StaleMasterPause();
   public final HelloSchedule hello = new HelloSchedule();
-
-  /** The offset that a restarted replica must reach. */
-  public final ReplicaRecovery recovery = new ReplicaRecovery();
 
   /** Paces the commands that correct a wrong role. */
   public final RetryBackoff roleRetry = new RetryBackoff();
@@ -56,7 +54,13 @@ public final class DataNode {
   /** Whether it may have been the group's master, with writes and a replication ID of its own. */
   boolean hasBeenMaster;
 
-  /** Whether it holds data of the group that the master has never received. */
+  /** Whether it may have been the master before this supervisor first saw this process. */
+  boolean hasUnknownPast;
+
+  /** The replicas that were attached to it while it was a member. They outlive its restart. */
+  List<Endpoint> ownReplicas = List.of();
+
+  /** Whether it had data when the master was seen to start empty, and has not synced since. */
   boolean holdsOnlyCopy;
 
   /**
@@ -88,36 +92,28 @@ public final class DataNode {
 
   /** Whether clients that missed a failover may take it for the master. */
   public boolean mayBeFormerMaster() {
-    return hasBeenMaster || !affiliation.isNew();
+    return hasBeenMaster || hasUnknownPast || affiliation == Affiliation.MEMBER;
   }
 
   /**
-   * Whether a sync from the other node would erase the last copy of the group's data. That is
-   * remembered, since the other's new keys soon hide that it started empty.
+   * Whether a sync from the other node would erase data that the other was seen to start without.
    */
   public boolean holdsOnlyCopyFor(DataNode other) {
-    // A master that has never been promoted may have deleted those keys itself.
-    boolean wasPromotedEmpty =
-        (other.data().hasForked() || other.data().wasEmptied()) && hasKeysUnlike(other);
-    boolean isReplacedByUnrelated =
-        other.affiliation == Affiliation.UNRELATED
-            && data().hasKeys()
-            && !data().sharesIdWith(other.data());
-    return (holdsOnlyCopy && !other.holdsOnlyCopy) || wasPromotedEmpty || isReplacedByUnrelated;
+    return (holdsOnlyCopy && !other.holdsOnlyCopy) || (!other.isMaster() && isMissingFrom(other));
   }
 
   /**
-   * As {@link #holdsOnlyCopyFor}, when the other node becomes the master. The keys that it has
-   * taken since its promotion do not count, because news of a failover may come late. A node that
-   * has never reported its data counts until it does.
+   * The keys that the next master has taken since its promotion do not count, because news of a
+   * failover may come late. A node that has never reported its data counts until it does.
    */
-  boolean holdsOnlyCopyAfterSwitchTo(DataNode next) {
+  private boolean isMissingFrom(DataNode next) {
     // It may have synchronized since it was seen empty; it then took over a replication ID.
-    boolean hasNeverSynced =
-        next.data().wasEmptied()
-            && next.info.history().stream().noneMatch(own -> data().hasId(own.previousId()));
-    return holdsOnlyCopyFor(next)
-        || (hasNeverSynced && !data().isEmpty() && !data().sharesIdWith(next.data()));
+    boolean mayHaveSynced =
+        !hasKeysUnlike(next)
+            && next.info.history().filter(own -> data().hasId(own.previousId())).isPresent();
+    boolean lacksData =
+        (next.data().wasEmptied() && !mayHaveSynced) || next.affiliation == Affiliation.UNRELATED;
+    return lacksData && !data().isEmpty() && !data().sharesIdWith(next.data());
   }
 
   /** Whether it has keys that the other node, which started empty, has never received. */
@@ -249,7 +245,8 @@ public final class DataNode {
     writes = writes.updatedBy(before, info, reply.changes(), infoRequestedAt());
     if (!info.runId().equals(before.runId())) {
       task.refusedPromotion = false;
-      affiliation = before.runId().isEmpty() ? affiliation : affiliation.afterRestart();
+      affiliation = Affiliation.UNKNOWN;
+      hasUnknownPast &= before.runId().isEmpty();
     }
     if (!info.replicatesFrom().equals(before.replicatesFrom())) {
       role.followsSince = info.receivedAt();

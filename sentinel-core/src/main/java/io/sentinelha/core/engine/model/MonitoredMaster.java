@@ -392,7 +392,7 @@ public final class MonitoredMaster extends Schedulable {
     topology.moveTo(to);
     resetFailureState();
     scheduleSave();
-    replicas().forEach(r -> r.recovery.beginAgain(ctx.now));
+
     for (DataNode replica : replicas()) {
       events.publish(EventName.SLAVE, replica);
     }

@@ -16,18 +16,7 @@ import java.util.Optional;
  */
 public final class RestartTracker {
 
-  /** A supervisor's hello as a master replicates it, with room for a share of the pings. */
-  public static final long HELLO_BYTES = 256;
-
-  /**
-   * The master's last INFO before the restart.
-   *
-   * @param wasSaved it had no unsaved changes
-   * @param heartbeatBytes the most that pings and hellos can have added to its offset afterwards
-   */
-  public record LastReport(NodeData data, long at, boolean wasSaved, long heartbeatBytes) {}
-
-  private LastReport last = new LastReport(NodeData.UNKNOWN, EngineTime.NEVER, false, 0);
+  private NodeData before = NodeData.UNKNOWN;
 
   /** If the restart itself was not seen, a replica's keys may come from these changes. */
   private long unseenChanges;
@@ -58,12 +47,11 @@ public final class RestartTracker {
    * @param changes how many the new process had made when it was first seen
    * @param replicas by address, each with its data
    */
-  public void begin(LastReport report, long changes, Map<Endpoint, NodeData> replicas) {
-    NodeData had = report.data;
+  public void begin(NodeData had, long changes, Map<Endpoint, NodeData> replicas) {
     // In a series of restarts, the first one counts until a replica has synced in between.
     if (witnesses.isEmpty()
         || replicas.values().stream().anyMatch(r -> r.hasKeys() && r.hasIdOf(had))) {
-      last = report;
+      before = had;
       unseenChanges = had.keys().isPresent() ? 0 : changes;
       start = Optional.empty();
     }
@@ -112,41 +100,28 @@ public final class RestartTracker {
 
   /** The master's data before the restart. */
   public NodeData before() {
-    return last.data;
+    return before;
   }
 
   /** Whether a replica's data proves that the master, which now holds {@code master}, lost some. */
-  boolean provesLoss(Endpoint replica, NodeData data, WriteProgress writes, NodeData master) {
+  boolean provesLoss(Endpoint replica, NodeData data, NodeData master) {
     return witnesses.contains(replica)
         && data.hasKeys()
         && start.isPresent()
-        && !mayLackOnlyHeartbeats(start.get(), data, writes)
         && (hasMore(data, start.get()) || hasMore(data, master));
-  }
-
-  /** Pings, hellos and messages move the offset too, so even a complete snapshot is behind. */
-  private boolean mayLackOnlyHeartbeats(NodeData loaded, NodeData replica, WriteProgress writes) {
-    long snapshot = loaded.inheritedOffset();
-    boolean hasSavedSince = loaded.hasForked() && snapshot >= last.data.offset();
-    boolean wasIdle = (last.wasSaved || hasSavedSince) && writes.writtenBy() <= last.at;
-    boolean isClose = hasSavedSince && replica.offset() - snapshot <= last.heartbeatBytes;
-    return (wasIdle || isClose)
-        && loaded.keys().orElse(0) + loaded.stats().dropped() >= replica.keys().orElse(0);
   }
 
   private boolean hasMore(NodeData replica, NodeData master) {
     if (master.hasForked()) {
       // It loaded a snapshot. Offsets run on across replication IDs, so it may be of an earlier
       // one.
-      return replica.progressIn(last.data).orElse(0) > master.inheritedOffset();
+      return replica.progressIn(before).orElse(0) > master.inheritedOffset();
     }
 
     // A replica that was behind may only have keys that the master has deleted since.
     boolean shouldHaveThem =
-        DataOrder.of(replica, last.data) != DataOrder.BEHIND
-            || DataOrder.of(master, last.data) == DataOrder.EMPTY;
-    return shouldHaveThem
-        && 2 * unseenChanges < replica.keys().orElse(0)
-        && DataOrder.of(master, replica) == DataOrder.EMPTY;
+        DataOrder.of(replica, before) != DataOrder.BEHIND
+            || DataOrder.of(master, before) == DataOrder.EMPTY;
+    return shouldHaveThem && DataOrder.isEmptyBeside(master, replica, unseenChanges);
   }
 }

@@ -1,6 +1,7 @@
 package io.sentinelha.core.engine.model;
 
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.KeyStats;
 import io.sentinelha.core.engine.NodeData;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.Role;
@@ -11,7 +12,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The data nodes of one group, and how they relate to each other. */
@@ -163,8 +163,7 @@ public final class Topology {
   }
 
   private boolean provesLoss(DataNode replica) {
-    return master.restartTracker.provesLoss(
-            replica.address, replica.data(), replica.writes(), master.data())
+    return master.restartTracker.provesLoss(replica.address, replica.data(), master.data())
         && !mayHaveCopiedMaster(replica);
   }
 
@@ -180,12 +179,8 @@ public final class Topology {
         || (wasLinkedSince && !data.hasIdOf(master.restartTracker.before()));
   }
 
-  /**
-   * Applies a node's INFO reply, except for the role in it.
-   *
-   * @param current the master, or the replica that has just been promoted
-   */
-  public void applyInfo(DataNode node, NodeInfo reply, DataNode current, long now) {
+  /** Applies a node's INFO reply, except for the role in it. */
+  public void applyInfo(DataNode node, NodeInfo reply, long now) {
     LastInfo before = node.info();
     LastInfo info =
         before.updatedBy(
@@ -201,88 +196,47 @@ public final class Topology {
       if (before.data().keys().isEmpty()) {
         replicas().forEach(this::compareWithMaster);
       }
+      replicas().forEach(this::spareIfMasterStartedEmpty);
     } else {
-      updateAffiliation(node, before);
+      replicaReported(node, before);
     }
-    boolean hasJustLoaded = before.isLoading() || !before.runId().equals(info.runId());
-    trackOnlyCopies(node, current, hasJustLoaded);
   }
 
-  private void updateAffiliation(DataNode node, LastInfo before) {
+  private void replicaReported(DataNode node, LastInfo before) {
     LastInfo info = node.info();
-    if (node.affiliation == Affiliation.RESTARTED && !info.isLoading()) {
-      node.affiliation =
-          node.data().mayBeReloadOf(before.data()) ? Affiliation.MEMBER : Affiliation.NEWCOMER;
-    }
+    NodeData data = node.data();
     compareWithMaster(node);
-
-    if (info.replicationUp() && node.data().hasIdOf(master.data())) {
+    if (info.replicationUp() && data.hasIdOf(master.data())) {
       master.restartTracker.replicaSynced(node.address);
     }
+    boolean hasJustStarted = !before.runId().isEmpty() && !before.runId().equals(info.runId());
+    boolean hasLostCopy =
+        hasJustStarted && !info.isLoading() && data.stats().load() == KeyStats.Load.NOTHING;
+    node.holdsOnlyCopy &= !hasLostCopy && !data.isEmpty() && !data.isContainedIn(master.data());
+    spareIfMasterStartedEmpty(node);
   }
 
-  /**
-   * Until the master has reported its data, a replica that has synchronized stands in for it.
-   * Without either, a member would look like any other server.
-   */
+  private void spareIfMasterStartedEmpty(DataNode replica) {
+    replica.holdsOnlyCopy |= replica.hasKeysUnlike(master) && provesLoss(replica);
+  }
+
+  /** Until the master has reported its data, a member would look like any other server. */
   private void compareWithMaster(DataNode node) {
-    DataNode reference =
-        nodes().stream()
-            .filter(
-                n ->
-                    n == master
-                        || (n != node
-                            && n.role.hasReplicated
-                            && n.affiliation == Affiliation.MEMBER
-                            && n.data().history().isPresent()))
-            .filter(n -> n.data().keys().isPresent())
-            .findFirst()
-            .orElse(master);
-    boolean isRelated = isRelated(node, reference);
-    if (isRelated || reference.data().keys().isPresent()) {
-      node.affiliation =
-          node.affiliation.updatedBy(
-              node.info(), isRelated, isLinkedOutside(node), node.hasBeenMaster);
+    if (node.info().isLoading()) {
+      return;
     }
-  }
-
-  private void trackOnlyCopies(DataNode reporting, DataNode current, boolean hasJustLoaded) {
-    NodeData data = reporting.data();
-    boolean hasNewData =
-        (reporting.info().isLinked() && upstream(reporting).filter(n -> n.holdsOnlyCopy).isEmpty())
-            || data.isEmpty()
-            || (reporting != master && data.isContainedIn(master.data()))
-            || (hasJustLoaded && reporting.affiliation.isNew() && data.startedEmpty());
-    reporting.holdsOnlyCopy &= !hasNewData;
-    for (DataNode node : reporting == current ? nodes() : List.of(reporting)) {
-      boolean isLost =
-          current == master
-              && node.hasKeysUnlike(master)
-              && (provesLoss(node) || replicas().stream().anyMatch(r -> r.holdsOnlyCopy));
-      node.holdsOnlyCopy |= node != current && (isLost || node.holdsOnlyCopyFor(current));
+    boolean isUnrelatedMaster =
+        node.affiliation == Affiliation.UNRELATED && !node.info().isReplica();
+    boolean isRelated =
+        (node.info().isReplica() && node.followsMaster())
+            || (!isUnrelatedMaster && node.data().sharesIdWith(master.data()));
+    if (isRelated || node.affiliation == Affiliation.MEMBER) {
+      node.affiliation = Affiliation.MEMBER;
+      node.ownReplicas = node.info().attached();
+    } else if (master.data().keys().isPresent()) {
+      boolean isUnrelated = node.data().hasKeys() && (isUnrelatedMaster || isLinkedOutside(node));
+      node.affiliation = isUnrelated ? Affiliation.UNRELATED : Affiliation.UNKNOWN;
     }
-  }
-
-  private static boolean isRelated(DataNode node, DataNode reference) {
-    return (node.info().isReplica() && node.followsMaster())
-        || (node.data().sharesIdWith(reference.data()) && !isUnrelatedSource(node, reference));
-  }
-
-  /** Whether a node has copied an unrelated server. Their common ID then proves no membership. */
-  private static boolean isUnrelatedSource(DataNode source, DataNode copy) {
-    return source.affiliation == Affiliation.UNRELATED
-        && !source.info().isReplica()
-        && (source.data().hasIdOf(copy.data()) || source.data().continuesIn(copy.data()));
-  }
-
-  /**
-   * Finds the nodes whose data is that of an unrelated server, and so says nothing about the
-   * group's.
-   */
-  public Predicate<DataNode> unrelatedData() {
-    List<DataNode> sources =
-        replicas().stream().filter(r -> r.affiliation == Affiliation.UNRELATED).toList();
-    return node -> isUnrelated(node) || sources.stream().anyMatch(r -> isUnrelatedSource(r, node));
   }
 
   private boolean isLinkedOutside(DataNode node) {
@@ -291,7 +245,7 @@ public final class Topology {
         info.isReplica()
             ? info.replicatesFrom().filter(any -> info.replicationUp()).stream()
             : info.attached().stream();
-    return linked.anyMatch(at -> !has(at));
+    return linked.anyMatch(at -> !has(at) && !node.ownReplicas.contains(at));
   }
 
   /**
@@ -300,7 +254,7 @@ public final class Topology {
    */
   void addReplica(Endpoint address, boolean hadElection) {
     DataNode replica = create(address, Role.REPLICA);
-    replica.affiliation = hadElection ? Affiliation.UNKNOWN : Affiliation.NEWCOMER;
+    replica.hasUnknownPast = hadElection;
     replicas.put(address, replica);
   }
 
@@ -329,7 +283,7 @@ public final class Topology {
     DataNode next = replica(to).orElseGet(() -> create(to, Role.PRIMARY));
     nodes().stream()
         .filter(node -> node != next)
-        .forEach(node -> node.holdsOnlyCopy = node.holdsOnlyCopyAfterSwitchTo(next));
+        .forEach(node -> node.holdsOnlyCopy = node.holdsOnlyCopyFor(next));
     next.holdsOnlyCopy = false;
     master = next;
     group.master = to;

@@ -137,7 +137,6 @@ public record Heartbeats(EngineContext ctx, NodeIndex nodes) {
         master.isDown()
             || !master.isIdle()
             || node.info().linkDownMillis() != 0
-            || !node.recovery.isComplete()
             || new LosslessMaintenance(ctx, master).isAwaited(node)
             || (node.info().receivedAt() != EngineTime.NEVER && !node.info().replicationUp())
             || node.role.reported == Role.PRIMARY;

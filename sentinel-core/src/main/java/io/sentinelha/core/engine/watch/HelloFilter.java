@@ -52,6 +52,7 @@ record HelloFilter(EngineContext ctx, MonitoredMaster master) {
         .orElse(true);
   }
 
+  /** The named server is one of the group's, the group's servers follow it, or a peer vouches. */
   private boolean isRelated(HelloMessage hello, long since, boolean isDirect) {
     Endpoint named = master.topology.canonicalAddress(hello.master());
     if (master.topology.has(named)) {
@@ -60,25 +61,15 @@ record HelloFilter(EngineContext ctx, MonitoredMaster master) {
     if (HostName.isName(ctx.names.resolve(named).host())) {
       return false; // Not looked up yet.
     }
+    boolean isGone = isGoneSince(master.node(), since + ctx.tuning.of(TunablePeriod.INFO_PERIOD));
     if (replicatesFrom(master.node(), named)
-        || master.replicas().stream()
-            .anyMatch(r -> replicatesFrom(r, named) && continuesHistory(r, master.node()))) {
+        || (isGone && master.replicas().stream().anyMatch(r -> replicatesFrom(r, named)))) {
       return true;
-    }
-    if (isDirect && hello.configEpoch() > 0 && hasNoGroup()) {
-      return true;
-    }
-    // After a full sync or several failovers, no replication ID links the named server to this
-    // group. Then the sender decides, and whether the group's own master is still reachable.
-    if (isKnown(hello) && mayMove(hello)) {
-      long switchoverTakes = ctx.tuning.of(TunablePeriod.INFO_PERIOD);
-      return isNamedByMostPeers(hello) || isGoneSince(master.node(), since + switchoverTakes);
     }
     // A supervisor that has lost its state knows no peer, but its peers still know its address.
-    return isGoneSince(master.node(), since)
-        && master.replicas().stream()
-            .allMatch(r -> replicatesFrom(r, named) || isGoneSince(r, since))
-        && (isDirect || master.replicas().stream().anyMatch(r -> replicatesFrom(r, named)));
+    boolean isPeer = isKnown(hello) && mayMove(hello);
+    return (isPeer && (isGone || isNamedByMostPeers(hello)))
+        || (isDirect && hello.configEpoch() > 0 && (isGone || hasNoGroup()));
   }
 
   /**
@@ -98,11 +89,6 @@ record HelloFilter(EngineContext ctx, MonitoredMaster master) {
             .replicatesFrom()
             .map(ctx.names::resolve)
             .equals(Optional.of(ctx.names.resolve(master)));
-  }
-
-  /** A partial resync with a promoted server keeps the old master's ID as the previous one. */
-  private static boolean continuesHistory(DataNode replica, DataNode master) {
-    return replica.info().replicationUp() && master.data().continuesIn(replica.data());
   }
 
   private boolean isNamedByMostPeers(HelloMessage hello) {

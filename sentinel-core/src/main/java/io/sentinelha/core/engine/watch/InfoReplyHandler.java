@@ -30,8 +30,8 @@ public record InfoReplyHandler(EngineContext ctx, MonitoredMaster master) {
       // The node answers, so its name may resolve again.
       ctx.lookUp(node.address.host(), master.name);
     }
-    master.topology.applyInfo(node, info, master.current(), ctx.now);
-    trackRecovery(node);
+    master.topology.applyInfo(node, info, ctx.now);
+
     info.role().ifPresent(role -> updateRole(node, role));
     master.observer.infoReceived(node);
     if (node == master.node()) {
@@ -79,20 +79,6 @@ public record InfoReplyHandler(EngineContext ctx, MonitoredMaster master) {
         && !new RemovalTracker(ctx, master).excludes(address)) {
       master.addReplica(address);
       master.replica(address).ifPresent(added -> master.events.publish(EventName.SLAVE, added));
-    }
-  }
-
-  /** A restarted replica has caught up when it reaches the master's offset at its return. */
-  private void trackRecovery(DataNode node) {
-    DataNode leading = master.node();
-    if (node == leading) {
-      for (DataNode replica : master.replicas()) {
-        if (replica.recovery.setTarget(node.info().history(), node.infoRequestedAt())) {
-          replica.scheduleInfo();
-        }
-      }
-    } else if (node.info().replicationUp() && node.data().hasIdOf(leading.data())) {
-      node.recovery.replicaReported(node.info().offset());
     }
   }
 

@@ -4,13 +4,10 @@ import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.NodeData;
 import io.sentinelha.core.engine.NodeInfo;
-import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MonitoredMaster;
-import io.sentinelha.core.engine.model.RestartTracker;
-import io.sentinelha.core.engine.model.RestartTracker.LastReport;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -27,7 +24,9 @@ record RestartDetection(EngineContext ctx, MonitoredMaster master) {
     if (node == master.node() && !isSettled) {
       Map<Endpoint, NodeData> replicas = new LinkedHashMap<>();
       master.replicas().forEach(replica -> replicas.put(replica.address, replica.data()));
-      node.restartTracker.begin(lastReport(), info.changes(), replicas);
+      // An INFO from its time as a replica says nothing: it may have been promoted since.
+      NodeData had = node.role.wasMaster ? node.data() : NodeData.UNKNOWN;
+      node.restartTracker.begin(had, info.changes(), replicas);
       master.replicas().forEach(DataNode::scheduleInfo);
     }
     if (known.isEmpty()) {
@@ -36,23 +35,5 @@ record RestartDetection(EngineContext ctx, MonitoredMaster master) {
     master.events.publish(EventName.REBOOT, node);
     node.health.restartedAt =
         master.settings().rebootDownAfterMillis() > 0 ? ctx.now : EngineTime.NEVER;
-    if (node != master.node()) {
-      node.recovery.begin(ctx.now);
-      master.node().scheduleInfo();
-    }
-  }
-
-  private LastReport lastReport() {
-    DataNode node = master.node();
-    long at = node.info().receivedAt();
-    // Had it run for longer, it would have answered another INFO.
-    long ran = Math.min(ctx.now - at, ctx.tuning.of(TunablePeriod.INFO_PERIOD));
-    long hellosEach = 1 + ran / ctx.tuning.of(TunablePeriod.PUBLISH_PERIOD);
-    return new LastReport(
-        // An INFO from its time as a replica says nothing: it may have been promoted since.
-        node.role.wasMaster ? node.data() : NodeData.UNKNOWN,
-        at,
-        at != EngineTime.NEVER && node.writes().changes() == 0,
-        hellosEach * (1 + master.peerStates().size()) * RestartTracker.HELLO_BYTES);
   }
 }

@@ -17,7 +17,6 @@ import io.sentinelha.core.engine.ZoneSettings;
 import io.sentinelha.core.engine.account.FailoverRecorder;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
-import io.sentinelha.core.engine.failover.SelectionContext.MasterState;
 import io.sentinelha.core.engine.failover.SelectionContext.Occasion;
 import io.sentinelha.core.engine.machine.EngineFixture;
 import io.sentinelha.core.engine.model.DataNode;
@@ -50,7 +49,7 @@ final class ReplicaSelectionTest {
   private final MonitoredMaster master = master();
   private final List<DataNode> replicas = new ArrayList<>();
   private OffsetLog masterOffsets = sampled(NOW - 3_000, 700);
-  private boolean masterGone;
+
   private Occasion occasion = Occasion.OUTAGE;
   private boolean offsetFirst;
   private Set<String> members = Set.of();
@@ -106,7 +105,7 @@ final class ReplicaSelectionTest {
     }
 
     void report() {
-      master.topology.applyInfo(node, info(), master.node(), infoAt);
+      master.topology.applyInfo(node, info(), infoAt);
       node.changedRole(reportedRole, false, NOW);
       if (downSince != EngineTime.NEVER) {
         node.health.wentDown(downSince);
@@ -160,7 +159,7 @@ final class ReplicaSelectionTest {
             NOW,
             occasion,
             NodeSnapshot.of(master, master.node()),
-            new MasterState(masterGone, 0),
+            0,
             snapshots,
             master.settings(),
             1_000,
@@ -227,7 +226,7 @@ final class ReplicaSelectionTest {
             reason(
                 r ->
                     master.topology.applyInfo(
-                        master.node(), NodeInfo.parse("run_id:" + r.runId), master.node(), NOW)))
+                        master.node(), NodeInfo.parse("run_id:" + r.runId), NOW)))
         .isEqualTo(text(told, "its address leads to the master itself"));
     members = Set.of();
     Endpoint inZone = new Endpoint("10.0.0." + (3 + master.replicas().size()), 6379);
@@ -253,7 +252,7 @@ final class ReplicaSelectionTest {
 
   @Test
   void olderDataMayTakeOverFromAMasterWhoseProcessIsGone() {
-    masterGone = true;
+
     DataNode older = replica(r -> r.linkDownMillis = -1_000);
     DataNode newer =
         replica(
@@ -301,7 +300,7 @@ final class ReplicaSelectionTest {
 
   @Test
   void aReplicaWithoutAReplicationIdIsTheLastResort() {
-    masterGone = true;
+
     Consumer<Replica> forgetful =
         r -> {
           r.linkDownMillis = -1_000;

@@ -4,10 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
-import io.sentinelha.core.engine.LeftAlone;
 import io.sentinelha.core.engine.machine.EngineFixture;
-import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -79,22 +76,5 @@ final class OnlyCopyTest {
 
     assertThat(subject.master().leftAlone().containsKey(EngineFixture.MASTER))
         .isEqualTo(isLeftAlone);
-  }
-
-  @Test
-  void anotherReplicaShowsThatAServerIsUnrelatedIfTheMasterHasNeverAnswered() {
-    Endpoint replaced = new Endpoint("10.0.0.3", 6379);
-    subject.connect(EngineFixture.MASTER);
-    subject.answerInfo(
-        EngineFixture.MASTER,
-        (MASTER + "slave1:ip=10.0.0.3,port=6379 loading:1").replace(" ", "\r\n"));
-    for (Endpoint replica : List.of(REPLICA, replaced)) {
-      subject.connect(replica);
-      reports(replica, LINKED.replace("run_id:r", "run_id:" + replica.host()) + "up", 50);
-    }
-
-    reports(replaced, "run_id:x role:master master_replid:z master_repl_offset:70", 9);
-
-    assertThat(subject.master().leftAlone()).containsOnly(Map.entry(replaced, LeftAlone.UNRELATED));
   }
 }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A master that restarts from a snapshot is replaced only if a write came after that snapshot. */
+/** A master that restarts from a snapshot is replaced if a replica is ahead of that snapshot. */
 final class RestartFromSnapshotTest {
 
   private static final Endpoint REPLICA = new Endpoint("10.0.0.2", 6379);
@@ -44,42 +44,17 @@ final class RestartFromSnapshotTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"0, 0, false", "1, 0, true", "0, 1, true"})
-  void pingsAloneAreNoLoss(int unsaved, int laterWrites, boolean isDown) {
+  @CsvSource({"5000, false", "5014, true"})
+  void theOffsetsDecide(long replicaOffset, boolean isDown) {
     subject.connect(EngineFixture.MASTER);
-    masterReports(
-        "run_id:1\r\nmaster_replid:a\r\nmaster_repl_offset:800\r\nrdb_changes_since_last_save:"
-            + unsaved);
-    subject.connect(REPLICA);
-    replicaReports("up", 800, 0, 50);
-    subject.advance(100);
-
-    masterReports(
-        "run_id:2\r\nmaster_replid:b\r\nmaster_replid2:a\r\nmaster_repl_offset:500\r\nsecond_repl_offset:501");
-    replicaReports("down", 900, laterWrites, 50);
-
-    assertThat(subject.master().node().isDown()).isEqualTo(isDown);
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "5150, 100, 50, false",
-    "5150, 100, 51, true",
-    "9000, 100, 50, true",
-    "9000, 7, 50, false"
-  })
-  void aSnapshotSinceTheLastInfoMayLackOnlyHeartbeats(
-      long offset, int changes, int keys, boolean isDown) {
-    subject.connect(EngineFixture.MASTER);
-    masterReports(
-        "run_id:1\r\nmaster_replid:a\r\nmaster_repl_offset:800\r\nrdb_changes_since_last_save:7");
+    masterReports("run_id:1\r\nmaster_replid:a\r\nmaster_repl_offset:800");
     subject.connect(REPLICA);
     replicaReports("up", 800, 7, 50);
     subject.advance(100);
 
     masterReports(
         "run_id:2\r\nmaster_replid:b\r\nmaster_replid2:a\r\nmaster_repl_offset:5000\r\nsecond_repl_offset:5001");
-    replicaReports("down", offset, changes, keys);
+    replicaReports("down", replicaOffset, 7, 50);
 
     assertThat(subject.master().node().isDown()).isEqualTo(isDown);
   }

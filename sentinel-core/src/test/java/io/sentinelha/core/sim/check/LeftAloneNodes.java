@@ -34,7 +34,6 @@ public final class LeftAloneNodes implements SimulationObserver {
   private final Map<SimulatedSentinel, Set<SimulatedDataServer>> restarts = new HashMap<>();
 
   private final Set<SimulatedDataServer> formerMasters = new HashSet<>();
-  private final Set<SimulatedDataServer> promotedAsUnrelated = new HashSet<>();
 
   public LeftAloneNodes(SimulationRun world, LossWindowChecker lossWindow) {
     this.world = world;
@@ -50,11 +49,7 @@ public final class LeftAloneNodes implements SimulationObserver {
   @Override
   public void announced(SimulatedSentinel who, Notice notice) {
     if (notice.event().equals("+selected-slave")) {
-      Optional<SimulatedDataServer> chosen = world.server(EventPayloads.node(notice));
-      chosen.ifPresent(formerMasters::add);
-      SimulatedDataServer master =
-          world.server(who.addressOf(EventPayloads.group(notice)).orElseThrow()).orElseThrow();
-      chosen.filter(node -> looksUnrelated(node, master)).ifPresent(promotedAsUnrelated::add);
+      world.server(EventPayloads.node(notice)).ifPresent(formerMasters::add);
     } else if (notice.event().equals("+reboot")) {
       world
           .server(EventPayloads.node(notice))
@@ -66,7 +61,7 @@ public final class LeftAloneNodes implements SimulationObserver {
   @Override
   public void roleChangeSent(
       SimulatedSentinel who, SimulatedDataServer node, LinkRequest.ChangeRole command) {
-    // Without a replica of its own, it looks like a former master to any other supervisor.
+    // A server that the group has had as its master shares a replication ID with the others.
     boolean isRecognizable =
         !formerMasters.contains(node) && restarts.getOrDefault(who, Set.of()).contains(node);
     if (node.isUnrelated() && isRecognizable && command.master().isPresent()) {
@@ -87,23 +82,14 @@ public final class LeftAloneNodes implements SimulationObserver {
     SimulatedDataServer master = world.server(group.address()).orElseThrow();
     for (Endpoint address : group.leftAlone().keySet()) {
       SimulatedDataServer node = world.server(address).orElseThrow();
-      boolean looksUnrelated =
-          looksUnrelated(node, master)
-              || promotedAsUnrelated.contains(node)
-              || promotedAsUnrelated.contains(master);
+
       if (master.isMaster()
           && node != master
-          && (looksUnrelated
-              || !lossWindow.protectedFrom(master, node).isEmpty()
+          && (!lossWindow.protectedFrom(master, node).isEmpty()
               || !writesOf(node).intersects(writesOf(master)))) {
         node.replicaOf(Optional.of(master.address));
       }
     }
-  }
-
-  /** A promotion by hand and restarts can replace every common ID, so that INFO cannot tell. */
-  private static boolean looksUnrelated(SimulatedDataServer node, SimulatedDataServer master) {
-    return node.isPromotedByHand() && !node.data().sharesIdWith(master.data());
   }
 
   private static BitSet writesOf(SimulatedDataServer node) {

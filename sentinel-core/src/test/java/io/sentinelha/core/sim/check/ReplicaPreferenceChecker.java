@@ -101,15 +101,10 @@ public final class ReplicaPreferenceChecker implements SimulationObserver {
             .filter(
                 r -> r.offset >= chosenReport.offset || !master.eligibilityOf(other).isLagging())
             // A planned failover does not give up writes for a priority.
-            .filter(r -> r.offset >= chosenReport.offset || !(master.forced() || mayCatchUp(other)))
+            .filter(r -> r.offset >= chosenReport.offset || !master.forced())
             .ifPresent(r -> compare(leader + " chose " + chosen, chosenReport, other, r));
       }
     }
-  }
-
-  /** A restarted replica that is behind another is not promoted while it catches up. */
-  private boolean mayCatchUp(NodeView node) {
-    return world.server(node.address()).filter(SimulatedDataServer::wasRestarted).isPresent();
   }
 
   private void compare(String choice, Report chosen, NodeView other, Report report) {

@@ -30,7 +30,8 @@ final class PrincipleMutationTest {
             "DataOrder",
             "? AHEAD : UNKNOWN;",
             "? AHEAD : EMPTY;",
-            "LeftAloneTest.aFormerMasterThatReturnsFromItsAppendOnlyFileIsDemoted"),
+            "RoutinesTest.supervisorsFollowServersThatStartInTheirFirstRoles",
+            false),
         mutation(
             "rank: a doubt excludes",
             "failover.ReplicaSelection",

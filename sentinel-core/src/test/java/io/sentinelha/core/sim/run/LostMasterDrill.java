@@ -108,7 +108,10 @@ public final class LostMasterDrill {
       supervisor(0).ask(id -> new Event.ForceFailover(id, SimulationRun.MASTER), reply -> {});
     }
     return group.replicas().stream()
-        .noneMatch(r -> r.priority() > 0 && world.server(r.address()).orElseThrow().isRunning());
+        .noneMatch(
+            r ->
+                r.priority() > 0
+                    && world.server(r.address()).filter(SimulatedHost::isRunning).isPresent());
   }
 
   /** Whether a supervisor will start no election in the next moments. */
