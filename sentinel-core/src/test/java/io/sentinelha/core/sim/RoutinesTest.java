@@ -1,8 +1,17 @@
 package io.sentinelha.core.sim;
 
+import static io.sentinelha.core.sim.SimulationRun.MASTER;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.core.engine.DurableState;
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.sim.SimulatedDataServer.StartupData;
+import io.sentinelha.quorum.Epoch;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongFunction;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -24,5 +33,104 @@ final class RoutinesTest extends StockScenario {
     world.runUntil("it is a replica again", replica::isLinked, 12_000);
 
     assertThat(events()).anyMatch(e -> e.matches("\\+slave-data-discarded .* keys " + keys));
+  }
+
+  @Test
+  void supervisorsThatKnowTheMasterByTwoAddressesFailItOverTogether() {
+    world = SimulationRun.of(1, 2, 2, SETTINGS);
+    Endpoint other = new Endpoint("10.0.9.1", 6379);
+    world.addAddress(world.data(1), other);
+    DurableState.Primary monitored =
+        new DurableState.Primary(
+            MASTER, other, Epoch.ZERO, Epoch.ZERO, SETTINGS, List.of(), List.of());
+    world.begin(world.addSupervisor("a".repeat(40), List.of(monitored)));
+    world.runUntil("all know the group", world::isDiscoveryComplete, 20_000);
+    world.run(3_000);
+    assertThat(status()).doesNotContain("hello-ignored");
+
+    world.supervisor(1).kill();
+    world.data(1).kill();
+
+    awaitAnotherMaster(FAILOVER_MILLIS);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void supervisorsFollowServersThatStartInTheirFirstRoles(boolean keepAddresses) {
+    SimulatedDataServer first = failOverOnce();
+    world.supervisors().forEach(SimulatedHost::kill);
+    world.servers().forEach(SimulatedHost::kill);
+
+    first.forgetMaster();
+    first.restart();
+    if (keepAddresses) {
+      world.data(2).restart();
+      world.data(2).replicaOf(Optional.of(first.address));
+    } else {
+      new SimulatedDataServer(
+          world, MASTER, "p3", new Endpoint("10.0.0.3", 6379), Optional.of(first.address));
+    }
+    world.supervisors().forEach(SimulatedHost::restart);
+
+    awaitMaster(first, 2 * FAILOVER_MILLIS);
+  }
+
+  @Test
+  void supervisorsThatAllStartFromTheirFirstFilesFindThePresentMaster() {
+    failOverOnce();
+    world.supervisors().forEach(SimulatedHost::kill);
+
+    world.supervisors().forEach(SimulatedSupervisor::restartWithFirstState);
+
+    awaitMaster(world.data(2), 3 * FAILOVER_MILLIS);
+  }
+
+  @Test
+  void repeatedResetsDoNotPreventAFailover() {
+    start(2, SETTINGS).kill();
+
+    for (long at = 300; at < FAILOVER_MILLIS; at += 300) {
+      world.scheduler.in(at, () -> sendToAll(id -> new Event.Reset(id, List.of(MASTER))));
+    }
+
+    awaitAnotherMaster(FAILOVER_MILLIS);
+  }
+
+  @Test
+  void aMasterThatAHookHasPausedIsFailedOverAtOnce() {
+    SimulatedDataServer master = start(1, SETTINGS.withDownAfterMillis(60_000));
+    master.isPausedByClient = true;
+    world.run(2_500);
+
+    force();
+
+    awaitMaster(world.data(2), 1_000);
+    world.runUntil("the paused master is demoted", () -> !master.isMaster(), 100);
+  }
+
+  @Test
+  void aMasterThatHasJustReturnedStaysWhenTheQuorumIsLowered() {
+    SimulatedDataServer master = start(2, SETTINGS.withDownAfterMillis(5_000).withQuorum(4));
+    master.kill();
+    world.run(8_500);
+
+    master.restart();
+    sendToAll(id -> new Event.Set(id, MASTER, List.of("quorum", "2")));
+    world.run(5_000);
+
+    assertThat(world.allAgreeOn(master)).isTrue();
+  }
+
+  /** Returns the first master of a pair, which is now the replica. */
+  private SimulatedDataServer failOverOnce() {
+    SimulatedDataServer first = start(1, SETTINGS);
+    force();
+    awaitMaster(world.data(2), FAILOVER_MILLIS);
+    world.run(5_000);
+    return first;
+  }
+
+  private void sendToAll(LongFunction<Event> command) {
+    world.supervisors().forEach(supervisor -> supervisor.ask(command, reply -> {}));
   }
 }

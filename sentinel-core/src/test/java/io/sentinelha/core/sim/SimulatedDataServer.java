@@ -66,6 +66,9 @@ public final class SimulatedDataServer extends SimulatedHost {
 
   private final Set<SimulatedConnection> blocked = new HashSet<>();
 
+  /** A client's CLIENT PAUSE WRITE blocks PUBLISH, and all that follows it on a connection. */
+  boolean isPausedByClient;
+
   private int crons;
   private boolean wasSynchronous;
   public boolean refusesTransactions;
@@ -441,7 +444,8 @@ public final class SimulatedDataServer extends SimulatedHost {
   @Override
   protected void handle(SimulatedConnection from, LinkRequest request) {
     long attempt = from.attempt();
-    if (isFailingOver && (request instanceof LinkRequest.Hello || blocked.contains(from))) {
+    if ((isFailingOver || isPausedByClient)
+        && (request instanceof LinkRequest.Hello || blocked.contains(from))) {
       blocked.add(from);
       return;
     }

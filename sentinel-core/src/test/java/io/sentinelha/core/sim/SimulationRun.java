@@ -102,6 +102,11 @@ public final class SimulationRun {
     }
   }
 
+  /** Gives a host another address. */
+  void addAddress(SimulatedHost host, Endpoint address) {
+    byAddress.put(address, host);
+  }
+
   /** Adds a master and its replicas. */
   public void addGroup(String group, int replicas) {
     int number = groups.size();

@@ -53,7 +53,7 @@ public record DownQueries(EngineContext ctx, MonitoredMaster master) {
   }
 
   private LinkRequest.IsDown query(PeerState peerState) {
-    Endpoint address = ctx.announced(master.node().address);
+    Endpoint address = master.addressFor(peerState, master.node().address);
     if (master.failover() instanceof Electing e
         && e.asking() != EngineTime.NEVER
         && !e.ballot().votes().containsKey(peerState.peer.runId)) {

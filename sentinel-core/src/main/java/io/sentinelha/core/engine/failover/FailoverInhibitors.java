@@ -63,13 +63,14 @@ public record FailoverInhibitors(EngineContext ctx, MonitoredMaster master) {
   }
 
   /**
-   * An operator may resume right after starting the master, before this supervisor has reconnected
-   * to it. So the failover waits for one more attempt to connect.
+   * An operator may allow failovers right after starting the master, before this supervisor has
+   * reconnected to it. So the failover waits for one more attempt to connect.
    */
   private Optional<Restraint> afterResume() {
     return master.isDown() && mayNotHaveReconnected()
         ? Optional.of(
-            new Restraint(reconnectedBy(), "the pause has just ended, and the master may be back"))
+            new Restraint(
+                reconnectedBy(), "failovers have just been allowed, and the master may be back"))
         : Optional.empty();
   }
 

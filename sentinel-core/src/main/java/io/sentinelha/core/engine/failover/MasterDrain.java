@@ -3,6 +3,7 @@ package io.sentinelha.core.engine.failover;
 import io.sentinelha.core.engine.EngineReply;
 import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.History;
+import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover.Draining;
@@ -20,6 +21,7 @@ public record MasterDrain(EngineContext ctx, MonitoredMaster master) {
     switch (stage.step()) {
       case PROXIES -> awaitProxies(stage);
       case PAUSE -> awaitPause(stage);
+      case CONNECTION -> awaitConnection(stage);
       case REPLICA -> awaitReplica(stage);
     }
   }
@@ -57,6 +59,19 @@ public record MasterDrain(EngineContext ctx, MonitoredMaster master) {
   private void awaitPause(Draining stage) {
     if (ctx.isDue(stage.since() + stepMillis()) || !master.node().link.isOpen()) {
       cannotPause(stage, "it does not answer");
+    } else if (!master.node().hello.isIdle() && ctx.isDue(stage.since() + Timings.DECISION_POLL)) {
+      // Another client's pause blocks the hello, and with it all that follows on this connection.
+      master.node().link.closeAll();
+      master.advance(stage.reconnecting());
+    }
+  }
+
+  private void awaitConnection(Draining stage) {
+    if (ctx.isDue(stage.since() + stepMillis()) || master.node().link.isRefused()) {
+      cannotPause(stage, "it does not answer");
+    } else if (master.node().link.canSend(1)) {
+      master.advance(stage.pausing(stage.since()));
+      new WritePause(ctx, master).send(stage.reason().mustCatchUp());
     }
   }
 

@@ -75,9 +75,7 @@ public record SelectionContextFactory(EngineContext ctx, MonitoredMaster master)
         ctx.tuning.of(TunablePeriod.PING_PERIOD),
         ctx.tuning.of(TunablePeriod.INFO_PERIOD),
         groupData,
-        byRank || master.settings().isLossless()
-            ? Optional.empty()
-            : adopted().map(node -> node.address),
+        byRank ? Optional.empty() : master.followedNode().map(node -> node.address),
         master.node().offsets(),
         offsetFirst,
         byRank,
@@ -125,31 +123,6 @@ public record SelectionContextFactory(EngineContext ctx, MonitoredMaster master)
 
   private boolean hasSyncedSinceRepointed(NodeSnapshot replica) {
     return master.replica(replica.address()).filter(DataNode::wasLinkedSinceRepointed).isPresent();
-  }
-
-  /**
-   * The node that an operator has made the master: the master replicates from it, or else is
-   * unreachable while all other replicas do. An empty one does not count until it has been copied.
-   */
-  private Optional<DataNode> adopted() {
-    if (master.replicas().stream().allMatch(r -> r.info().isReplica())) {
-      return Optional.empty();
-    }
-    List<DataNode> followers =
-        master.answers() || !master.isDown()
-            ? List.of(master.node())
-            : master.replicas().stream()
-                .filter(r -> r.isReachable() && r.info().isReplica())
-                .toList();
-    List<Optional<DataNode>> roots = followers.stream().map(this::root).distinct().toList();
-    return (roots.size() == 1 ? roots.get(0) : Optional.<DataNode>empty())
-        .filter(root -> root != master.node() && root.isReachable())
-        .filter(root -> followers.stream().noneMatch(node -> node.hasKeysUnlike(root)));
-  }
-
-  /** The master at the end of a node's chain of replicas; empty for a cycle or an outside one. */
-  private Optional<DataNode> root(DataNode start) {
-    return Optional.of(master.topology.lastInChain(start)).filter(n -> !n.info().isReplica());
   }
 
   /** Whether the usual choice in a planned failover lacks writes that it can no longer receive. */

@@ -28,7 +28,8 @@ public record VoteHandler(EngineContext ctx, MasterRegistry registry) {
   private static final String NO_VOTE = "*";
 
   public void asked(Event.IsDownAsked query) {
-    Optional<MonitoredMaster> found = registry.masterAt(query.ip(), query.port());
+    List<MonitoredMaster> names = registry.mastersAt(query.ip(), query.port());
+    Optional<MonitoredMaster> found = names.stream().findFirst();
     boolean down = found.map(MonitoredMaster::isDown).orElse(false) && !ctx.tilt.isActive();
     found.filter(master -> !master.isDown()).ifPresent(this::refreshInfo);
     if (found.isEmpty()) {
@@ -41,7 +42,7 @@ public record VoteHandler(EngineContext ctx, MasterRegistry registry) {
     }
     MonitoredMaster master = found.get();
     if (ctx.currentEpoch.believes(query.epoch())) {
-      consider(master, query, new Epoch(query.epoch()));
+      consider(names, query, new Epoch(query.epoch()));
     }
     answer(query.requestId(), master, down);
     master.scheduleEvaluation();
@@ -68,7 +69,9 @@ public record VoteHandler(EngineContext ctx, MasterRegistry registry) {
         .orElse(true);
   }
 
-  private void consider(MonitoredMaster master, Event.IsDownAsked query, Epoch asked) {
+  /** A request does not say which of a server's names it is for, so all of them share one vote. */
+  private void consider(List<MonitoredMaster> names, Event.IsDownAsked query, Epoch asked) {
+    MonitoredMaster master = names.get(0);
     String candidate = query.candidate();
     List<Effect> effects = new ArrayList<>();
     if (asked.isAfter(ctx.currentEpoch)) {
@@ -81,10 +84,11 @@ public record VoteHandler(EngineContext ctx, MasterRegistry registry) {
     boolean counts = isSentinelHa && asked.isAfter(master.configEpoch);
     Votes after =
         mayVote(master, query, asked)
+                && names.stream().skip(1).allMatch(other -> asked.isAfter(other.votes.epoch()))
             ? master.votes.request(candidate, asked, counts ? asked : ctx.currentEpoch)
             : master.votes;
     if (!after.equals(master.votes)) {
-      master.vote(after);
+      names.forEach(name -> name.vote(after));
       effects.add(new Effect.Announce(master.events.vote(candidate, asked)));
       if (!candidate.equals(ctx.myId)) {
         new LeaderElection(ctx, master).supersededBy(candidate, asked);

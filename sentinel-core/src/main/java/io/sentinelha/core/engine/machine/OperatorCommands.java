@@ -10,8 +10,10 @@ import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.HostName;
 import io.sentinelha.core.engine.PrimarySettings;
+import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.SettingOptions;
 import io.sentinelha.core.engine.TextValidator;
+import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.engine.account.FailoverRecorder;
 import io.sentinelha.core.engine.context.EngineContext;
@@ -161,6 +163,9 @@ record OperatorCommands(EngineContext ctx, MasterRegistry registry) {
             || !before.renamedCommands().equals(master.settings().renamedCommands())) {
           master.nodes().forEach(node -> node.link.closeAll());
         }
+        if (master.isDown() && master.settings().quorum() < before.quorum()) {
+          master.resumedAt = ctx.now;
+        }
         master.events.publish(EventName.SET, " " + applied.shown());
         master.observer.noteDuringOutage(Account.What.SETTING_CHANGED, "", applied.shown());
         i += applied.consumed();
@@ -189,9 +194,7 @@ record OperatorCommands(EngineContext ctx, MasterRegistry registry) {
     for (String name : command.names()) {
       Optional<MonitoredMaster> master = registry.master(name);
       if (master.isPresent()) {
-        List.copyOf(master.get().peerStates())
-            .forEach(state -> registry.removePeer(master.get(), state));
-        master.get().reset();
+        forget(master.get());
         master.get().scheduleEvaluation();
         master.get().events.publish(EventName.RESET_MASTER);
         count++;
@@ -201,6 +204,22 @@ record OperatorCommands(EngineContext ctx, MasterRegistry registry) {
       ctx.answer(command.requestId(), new EngineReply.Count(0));
     } else {
       ctx.answerWhenSaved(command.requestId(), new EngineReply.Count(count));
+    }
+  }
+
+  /**
+   * Only the master can list its replicas again, so those that may replace it are not forgotten.
+   */
+  private void forget(MonitoredMaster master) {
+    DataNode current = master.current();
+    boolean canList =
+        !current.isDown()
+            && !current.link.isRefused()
+            && current.link.silence(ctx.now) <= Timings.WATCH_POLL
+            && current.role.reported == Role.PRIMARY;
+    if (canList || master.replicas().stream().noneMatch(DataNode::isReachable)) {
+      List.copyOf(master.peerStates()).forEach(state -> registry.removePeer(master, state));
+      master.reset();
     }
   }
 

@@ -11,8 +11,10 @@ import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A master or a replica as this supervisor knows it. */
@@ -37,6 +39,9 @@ public final class DataNode {
 
   /** What a restarted master had before. */
   public final RestartTracker restartTracker = new RestartTracker();
+
+  /** Other addresses of this process, by which replicas and peers may know it. */
+  final Set<Endpoint> aliases = new LinkedHashSet<>();
 
   private LastInfo info = LastInfo.NONE;
 
@@ -245,6 +250,7 @@ public final class DataNode {
     writes = writes.updatedBy(before, info, reply.changes(), infoRequestedAt());
     if (!info.runId().equals(before.runId())) {
       task.refusedPromotion = false;
+      aliases.clear();
       affiliation = Affiliation.UNKNOWN;
       hasUnknownPast &= before.runId().isEmpty();
     }

@@ -188,6 +188,7 @@ public sealed interface Failover permits Failover.Active, Failover.Idle {
     public enum Step {
       PROXIES,
       PAUSE,
+      CONNECTION,
       REPLICA
     }
 
@@ -198,6 +199,10 @@ public sealed interface Failover permits Failover.Active, Failover.Idle {
 
     public Transition<Draining> pausing(long now) {
       return new Transition<>(this, new Draining(attempt, now, began, Step.PAUSE, UNKNOWN));
+    }
+
+    public Transition<Draining> reconnecting() {
+      return new Transition<>(this, new Draining(attempt, since, began, Step.CONNECTION, UNKNOWN));
     }
 
     /** The master has confirmed the pause, which is the reply to a coordinated failover. */

@@ -5,6 +5,7 @@ import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.IpLiteral;
 import io.sentinelha.core.engine.LinkId;
 import io.sentinelha.core.engine.context.EngineContext;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -25,7 +26,7 @@ public final class MasterRegistry {
   private final Map<Long, MonitoredMaster> byId = new HashMap<>();
   private final Map<String, PeerSupervisor> peers = new LinkedHashMap<>();
   private final Map<LinkId, PeerSupervisor> peerByLink = new HashMap<>();
-  private final Map<Endpoint, MonitoredMaster> byAddress = new HashMap<>();
+  private final Map<Endpoint, List<MonitoredMaster>> byAddress = new HashMap<>();
   private long indexVersion = -1;
 
   public MasterRegistry(EngineContext ctx) {
@@ -57,18 +58,23 @@ public final class MasterRegistry {
     return peer.masterIds.stream().map(id -> Objects.requireNonNull(byId.get(id))).toList();
   }
 
-  /** Finds a master by the address that peers use: during a failover, the former one. */
-  public Optional<MonitoredMaster> masterAt(String host, long port) {
+  /** Finds a server's names by the address that peers use: during a failover, the former one. */
+  public List<MonitoredMaster> mastersAt(String host, long port) {
     if (indexVersion != ctx.addressVersion()) {
       indexVersion = ctx.addressVersion();
       byAddress.clear();
-      masters.values().forEach(p -> byAddress.putIfAbsent(ctx.names.resolve(p.node().address), p));
+      for (MonitoredMaster master : masters.values()) {
+        Stream.concat(Stream.of(master.node().address), master.node().aliases.stream())
+            .map(ctx.names::resolve)
+            .distinct()
+            .forEach(at -> byAddress.computeIfAbsent(at, any -> new ArrayList<>()).add(master));
+      }
     }
     if (port < 0 || port > 65535) {
-      return Optional.empty();
+      return List.of();
     }
     Endpoint address = new Endpoint(IpLiteral.canonical(host).orElse(host), (int) port);
-    return Optional.ofNullable(byAddress.get(ctx.names.resolve(address)));
+    return byAddress.getOrDefault(ctx.names.resolve(address), List.of());
   }
 
   /** Starts monitoring a master with its saved replicas and peers. */

@@ -74,7 +74,7 @@ public final class MonitoredMaster extends Schedulable {
 
   public FailbackState failback = FailbackState.NONE;
 
-  /** When an operator last ended a pause. */
+  /** When an operator last allowed a failover, by ending a pause or lowering the quorum. */
   public long resumedAt = EngineTime.NEVER;
 
   /** The registered proxies by id. They are not saved: each one registers again every second. */
@@ -178,6 +178,12 @@ public final class MonitoredMaster extends Schedulable {
     return peerState(peer.runId).filter(state -> state.peer == peer);
   }
 
+  /** A master's address as a peer knows it, which may be another address of the same process. */
+  public Endpoint addressFor(PeerState peer, Endpoint master) {
+    boolean usesAlias = master.equals(node().address) && node().aliases.contains(peer.named);
+    return usesAlias ? peer.named : ctx.announced(master);
+  }
+
   public Collection<PeerState> peerStates() {
     return peerStates.values();
   }
@@ -249,6 +255,13 @@ public final class MonitoredMaster extends Schedulable {
   /** Whether the master answers, though it may be marked as down for its role or its data. */
   public boolean answers() {
     return node().link.answersWithin(ctx.now, group.settings.downAfterMillis());
+  }
+
+  /** The node that the servers follow instead of the master. A lossless group adopts none. */
+  public Optional<DataNode> followedNode() {
+    return settings().isLossless()
+        ? Optional.empty()
+        : topology.followedNode(answers() || !isDown());
   }
 
   /** Whether the master takes no writes, even if it is not marked as down yet. */

@@ -1,5 +1,6 @@
 package io.sentinelha.core.engine.model;
 
+import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
@@ -25,6 +26,9 @@ public final class PeerState {
   public long lastHelloAt = EngineTime.NEVER;
   public Epoch configEpoch = Epoch.ZERO;
 
+  /** The master's address in the peer's last hello. */
+  Endpoint named = Endpoint.NOWHERE;
+
   private long queriedAt = EngineTime.NEVER;
 
   private boolean queryInFlight;
@@ -49,7 +53,8 @@ public final class PeerState {
   }
 
   /** A hello arrived from the peer. */
-  public void helloReceived(Epoch config, long now) {
+  public void helloReceived(Endpoint master, Epoch config, long now) {
+    named = master;
     lastHelloAt = now;
     configEpoch = config;
   }

@@ -6,6 +6,7 @@ import io.sentinelha.core.engine.NodeData;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.context.EngineContext;
+import io.sentinelha.core.engine.context.EngineTime;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -67,6 +68,9 @@ public final class Topology {
 
   /** Maps an address to the one under which the same node is known; others are unchanged. */
   public Endpoint canonicalAddress(Endpoint at) {
+    if (master.aliases.contains(at) && !has(at)) {
+      return master.address;
+    }
     if (ctx.names.isEmpty() || has(at)) {
       return at;
     }
@@ -128,8 +132,45 @@ public final class Topology {
                     .isPresent());
   }
 
+  /**
+   * The working master, other than the configured one, that the servers follow. That is where the
+   * configured master replicates from, or if it is dead, all replicas that answer. If none answers,
+   * they may have new addresses, so any attached replica counts. An empty master does not count
+   * until it has been copied.
+   */
+  Optional<DataNode> followedNode(boolean masterAnswers) {
+    if (replicas().stream().allMatch(r -> r.info().isReplica())) {
+      return Optional.empty();
+    }
+    List<DataNode> reachable = replicas().stream().filter(DataNode::isReachable).toList();
+    List<DataNode> followers =
+        masterAnswers
+            ? List.of(master)
+            : reachable.stream().filter(r -> r.info().isReplica()).toList();
+    List<DataNode> roots =
+        followers.isEmpty()
+            ? reachable.stream()
+                .filter(
+                    r ->
+                        !r.info().attached().isEmpty()
+                            && !isUnrelated(r)
+                            && !master.hasKeysUnlike(r))
+                .toList()
+            : followers.stream().map(this::lastInChain).distinct().toList();
+    return roots.stream()
+        .filter(
+            root ->
+                roots.size() == 1
+                    && root != master
+                    && root.isReachable()
+                    && !root.info().isReplica())
+        .filter(root -> root.info().receivedAt() != EngineTime.NEVER)
+        .filter(root -> followers.stream().noneMatch(node -> node.hasKeysUnlike(root)))
+        .findFirst();
+  }
+
   /** Follows a node's masters within the group. In a cycle, the result is one of its replicas. */
-  public DataNode lastInChain(DataNode start) {
+  private DataNode lastInChain(DataNode start) {
     DataNode node = start;
     for (int i = 0; i <= replicas.size() && node.info().isReplica(); i++) {
       node = upstream(node).orElse(node);
@@ -206,6 +247,7 @@ public final class Topology {
     LastInfo info = node.info();
     NodeData data = node.data();
     compareWithMaster(node);
+    learnAlias(node, before);
     if (info.replicationUp() && data.hasIdOf(master.data())) {
       master.restartTracker.replicaSynced(node.address);
     }
@@ -218,6 +260,25 @@ public final class Topology {
 
   private void spareIfMasterStartedEmpty(DataNode replica) {
     replica.holdsOnlyCopy |= replica.hasKeysUnlike(master) && provesLoss(replica);
+  }
+
+  /**
+   * If the master lists a replica between two of its INFO replies that show the same working link,
+   * that link leads to the master's process, whatever address the replica uses.
+   */
+  private void learnAlias(DataNode replica, LastInfo before) {
+    LastInfo info = replica.info();
+    if (before.isLinked()
+        && info.isLinked()
+        && before.replicatesFrom().equals(info.replicatesFrom())
+        && info.replicatesFrom().filter(this::has).isEmpty()
+        && replica.data().hasIdOf(master.data())
+        && master.info().receivedAt() >= before.receivedAt()
+        && master.info().attached().contains(replica.address)) {
+      info.replicatesFrom().ifPresent(master.aliases::add);
+      ctx.addressesChanged();
+      replica.scheduleInfo();
+    }
   }
 
   /** Until the master has reported its data, a member would look like any other server. */

@@ -127,10 +127,10 @@ public record DownDetection(EngineContext ctx, MonitoredMaster master) {
   }
 
   /**
-   * Whether the master has been turned into a replica. If it was seen as a master and now names a
-   * node of the group, this is accepted quickly, since writes fail meanwhile. Otherwise it gets as
-   * long as from Redis Sentinel: an operator may be importing data, or a newer configuration may
-   * arrive.
+   * Whether the master has been turned into a replica. If it names a node of the group, and was
+   * seen as a master or has a working link to one, this is accepted quickly, since writes fail
+   * meanwhile. Otherwise it gets as long as from Redis Sentinel: an operator may be importing data,
+   * or a newer configuration may arrive.
    */
   private boolean actsAsReplica(long downAfter) {
     DataNode node = master.node();
@@ -138,8 +138,13 @@ public record DownDetection(EngineContext ctx, MonitoredMaster master) {
       return false;
     }
     long infoPeriod = ctx.tuning.of(TunablePeriod.INFO_PERIOD);
+    // Adopting a node closes its connections, which must not bring the master up again.
+    boolean isCertain =
+        node.role.wasMaster
+            || (node.info().replicationUp()
+                && (node.isDown() || master.followedNode().isPresent()));
     long wait =
-        node.role.wasMaster && master.topology.importer().isEmpty()
+        isCertain && master.topology.importer().isEmpty()
             ? Timings.WATCH_POLL
             : downAfter + INFOS_AS_REPLICA * infoPeriod + 1;
     return ctx.isDue(node.role.since + wait) && node.info().receivedAt() > node.role.since;

@@ -91,7 +91,7 @@ public record Heartbeats(EngineContext ctx, NodeIndex nodes) {
         node.link.countAsPing();
       }
       node.hello.sent();
-      node.send(hello.to(node.link));
+      node.send(hello.to(node));
     }
   }
 
@@ -100,7 +100,7 @@ public record Heartbeats(EngineContext ctx, NodeIndex nodes) {
     boolean possible = peerState.hello.isIdle() && peer.link.canSend(peer.references());
     if (possible && ctx.isDue(peerState.hello.dueAt())) {
       peerState.hello.sent();
-      peer.link.send(hello.to(peer.link), master.settings().renamedCommands());
+      peer.link.send(hello.to(peerState), master.settings().renamedCommands());
     }
   }
 

@@ -98,7 +98,7 @@ public record HelloHandler(EngineContext ctx, MasterRegistry registry) {
     // A supervisor of another group must not become a voter here, nor be sent hellos.
     if (isKnown || !reasonToIgnore.equals(Optional.of(Reason.UNRELATED))) {
       apply(master, hello, reasonToIgnore.isEmpty())
-          .helloReceived(new Epoch(hello.configEpoch()), ctx.now);
+          .helloReceived(hello.master(), new Epoch(hello.configEpoch()), ctx.now);
     }
   }
 
@@ -217,11 +217,10 @@ public record HelloHandler(EngineContext ctx, MasterRegistry registry) {
     master.observer.movedBy(from, to, config);
     master.moveTo(to, from);
     // Votes go by address, so another name for that server may hold the vote for this leader.
-    registry
-        .masterAt(old.host(), old.port())
+    registry.mastersAt(old.host(), old.port()).stream()
         .map(other -> other.electionTimer)
         .filter(timer -> timer.votedFor().equals(Optional.of(from.runId)))
-        .ifPresent(ElectionTimer::reset);
+        .forEach(ElectionTimer::reset);
   }
 
   /**

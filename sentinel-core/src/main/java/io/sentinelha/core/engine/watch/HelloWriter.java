@@ -5,8 +5,10 @@ import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.HelloMessage;
 import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.context.EngineContext;
+import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MonitorLink;
 import io.sentinelha.core.engine.model.MonitoredMaster;
+import io.sentinelha.core.engine.model.PeerState;
 import java.util.Optional;
 
 /**
@@ -16,12 +18,12 @@ import java.util.Optional;
 final class HelloWriter {
 
   private final EngineContext ctx;
-  private final long masterId;
+  private final MonitoredMaster master;
   private final DurableState.Primary saved;
 
-  private HelloWriter(EngineContext ctx, long masterId, DurableState.Primary saved) {
+  private HelloWriter(EngineContext ctx, MonitoredMaster master, DurableState.Primary saved) {
     this.ctx = ctx;
-    this.masterId = masterId;
+    this.master = master;
     this.saved = saved;
   }
 
@@ -32,11 +34,19 @@ final class HelloWriter {
     }
     return ctx.durability
         .savedMaster(master.name)
-        .map(saved -> new HelloWriter(ctx, master.id, saved));
+        .map(saved -> new HelloWriter(ctx, master, saved));
   }
 
-  /** The hello for one link; the local address can differ between links. */
-  LinkRequest.Hello to(MonitorLink link) {
+  LinkRequest.Hello to(DataNode node) {
+    return over(node.link, ctx.announced(saved.address()));
+  }
+
+  LinkRequest.Hello to(PeerState peer) {
+    return over(peer.peer.link, master.addressFor(peer, saved.address()));
+  }
+
+  /** The local address can differ between links. */
+  private LinkRequest.Hello over(MonitorLink link, Endpoint named) {
     DurableState.Identity me = ctx.identity;
     String host = me.announceIp().isEmpty() ? link.localHost() : me.announceIp();
     int port = me.announcePort() != 0 ? me.announcePort() : ctx.listenPort;
@@ -48,8 +58,8 @@ final class HelloWriter {
             ctx.myId,
             ctx.durability.saved().currentEpoch().value(),
             saved.name(),
-            ctx.announced(saved.address()),
+            named,
             saved.configEpoch().value());
-    return new LinkRequest.Hello(masterId, hello.format());
+    return new LinkRequest.Hello(master.id, hello.format());
   }
 }

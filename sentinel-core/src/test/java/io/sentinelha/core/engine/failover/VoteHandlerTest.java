@@ -164,4 +164,17 @@ final class VoteHandlerTest {
 
     assertThat(subject.announced()).contains("+try-failover master first 10.0.0.1 6379");
   }
+
+  @Test
+  void twoNamesForOneServerShareOneVote() {
+    EngineFixture subject = EngineFixture.fresh().alone();
+    subject.ask(id -> new Event.Monitor(id, "q", EngineFixture.MASTER, 1));
+    subject.ask(id -> new Event.Set(id, "q", List.of("down-after-milliseconds", "100")));
+    subject.advance(400);
+    assertThat(subject.announced()).contains("+vote-for-leader " + EngineFixture.ME + " 1");
+
+    subject.askVote(1, "a".repeat(40));
+
+    assertThat(subject.announced()).filteredOn(e -> e.startsWith("+vote-for-leader")).hasSize(1);
+  }
 }
