@@ -4,9 +4,12 @@ import io.sentinelha.core.engine.LinkView;
 import io.sentinelha.core.engine.Restraint;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
+import io.sentinelha.core.engine.model.Assessment;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MonitorLink;
 import io.sentinelha.core.engine.model.MonitoredMaster;
+import io.sentinelha.core.engine.model.NodeSnapshot;
+import io.sentinelha.core.engine.model.SelectionContext;
 import java.util.List;
 import java.util.Optional;
 
@@ -32,13 +35,17 @@ record FailoverDelay(EngineContext ctx, MonitoredMaster master) {
   void startClock() {
     if (master.heldBackSince == EngineTime.NEVER
         && reason().isPresent()
-        && new SelectionContextFactory(ctx, master).bestReplica().isPresent()) {
+        && Assessor.assess(ctx, master).best().isPresent()) {
       master.heldBackSince = ctx.now;
     }
   }
 
-  /** Why a failover would lose more than the master's last writes, whatever the time. */
-  Optional<String> reason() {
+  private Optional<String> reason() {
+    return master.isDown() ? Assessor.assess(ctx, master).reasonToWait() : Optional.empty();
+  }
+
+  /** Computes {@link Assessment#reasonToWait}, which does not depend on the deadline. */
+  Optional<String> reason(SelectionContext selection, boolean hasLostData) {
     if (!master.isDown()) {
       return Optional.empty();
     }
@@ -56,11 +63,11 @@ record FailoverDelay(EngineContext ctx, MonitoredMaster master) {
           .filter(n -> n.info().replicationUp() || n.info().inFullSync())
           .map(any -> Restraint.IMPORTING);
     }
-    SelectionContext c = new SelectionContextFactory(ctx, master).atFailover();
+    SelectionContext c = selection.on(SelectionContext.Occasion.OUTAGE);
     List<NodeSnapshot> eligible =
         c.replicas().stream().filter(r -> ReplicaSelection.isEligible(r, c)).toList();
     return ReplicaSelection.best(eligible, c)
-        .filter(best -> mayDeliverTo(best) && isDoubtful(best, eligible, c))
+        .filter(best -> !hasLostData && mayDeliverTo(best) && isDoubtful(best, eligible, c))
         .map(
             best ->
                 "%s (%s: %s)"
@@ -77,8 +84,7 @@ record FailoverDelay(EngineContext ctx, MonitoredMaster master) {
   private boolean mayDeliverTo(NodeSnapshot replica) {
     DataNode node = master.node();
     boolean answersWithError = node.link.view().isRefusing(ctx.now) && !node.link.isAuthRejected();
-    return !master.topology.hasLostData()
-        && (!answersWithError || node.info().synchronizing().contains(replica.address()));
+    return !answersWithError || node.info().synchronizing().contains(replica.address());
   }
 
   /**

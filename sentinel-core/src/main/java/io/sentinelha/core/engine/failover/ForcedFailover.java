@@ -14,7 +14,7 @@ public record ForcedFailover(EngineContext ctx, MonitoredMaster master) {
   public void begin(long requestId, boolean isCoordinated) {
     boolean isRestorable =
         !Fencing.changesViews(master) && new DemotedMaster(ctx, master).runsAsReplica();
-    if (new SelectionContextFactory(ctx, master).bestIfForced().isEmpty() && !isRestorable) {
+    if (new Assessor(ctx, master).bestIfForced().isEmpty() && !isRestorable) {
       ctx.refuse(requestId, "NOGOODSLAVE No suitable replica to promote");
     } else if (!isCoordinated) {
       new Candidacy(ctx, master).start(new FailoverReason.Forced());

@@ -6,6 +6,7 @@ import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MonitoredMaster;
+import io.sentinelha.core.engine.model.NodeSnapshot;
 import io.sentinelha.core.engine.model.WriteRefusal;
 import io.sentinelha.quorum.view.Report;
 import java.util.List;
@@ -55,10 +56,7 @@ public record IsolatedMaster(EngineContext ctx, MonitoredMaster master) {
    */
   private boolean canBegin(List<DataNode> healthy) {
     return new FailoverInhibitors(ctx, master).restraint().isEmpty()
-        && new SelectionContextFactory(ctx, master)
-            .bestReplica()
-            .filter(healthy::contains)
-            .isPresent();
+        && Assessor.assess(ctx, master).best().filter(healthy::contains).isPresent();
   }
 
   /**

@@ -119,7 +119,7 @@ public record MasterDrain(EngineContext ctx, MonitoredMaster master) {
 
   private boolean hasCaughtUp(Draining stage) {
     Optional<String> stream = master.node().info().history().map(History::id);
-    return new SelectionContextFactory(ctx, master)
+    return new Assessor(ctx, master)
         .switchoverTarget()
         .map(DataNode::info)
         .filter(info -> info.history().map(History::id).equals(stream))

@@ -15,6 +15,8 @@ import io.sentinelha.core.engine.model.Failover.Promising;
 import io.sentinelha.core.engine.model.FailoverReason;
 import io.sentinelha.core.engine.model.FailoverReason.SwitchoverRequest;
 import io.sentinelha.core.engine.model.MonitoredMaster;
+import io.sentinelha.core.engine.model.NodeSnapshot;
+import io.sentinelha.core.engine.model.SelectionContext;
 import io.sentinelha.quorum.view.ReplicaSet;
 import io.sentinelha.quorum.view.Report;
 import io.sentinelha.quorum.view.View;
@@ -210,7 +212,7 @@ public final class PromiseRound {
 
   /** The servers that may become master, the preferred one first. */
   private List<DataNode> candidates() {
-    SelectionContext context = new SelectionContextFactory(ctx, master).current();
+    SelectionContext context = Assessor.assess(ctx, master).selection();
     boolean onlyMaster =
         keepsMaster() && new FailoverInhibitors(ctx, master).restraint().isPresent();
     boolean isPlanned = stage.wanted().filter(node -> node != master.node()).isPresent();
@@ -301,7 +303,7 @@ public final class PromiseRound {
   private boolean isAwaitedInZone(DataNode server) {
     return server != master.node()
         && ZoneRules.mayCatchUp(
-            NodeSnapshot.of(master, server), new SelectionContextFactory(ctx, master).current())
+            NodeSnapshot.of(master, server), Assessor.assess(ctx, master).selection())
         && !change.isUpToDate(promise(server))
         && !ctx.isDue(stage.since() + ZONE_CATCH_UP_MILLIS);
   }
@@ -334,7 +336,7 @@ public final class PromiseRound {
 
   private void lead(DataNode chosen, Optional<Witnesses> lacking) {
     master.observer.replicasRanked(
-        verdicts(new SelectionContextFactory(ctx, master).current()).stream()
+        verdicts(Assessor.assess(ctx, master).selection()).stream()
             .map(verdict -> finalVerdict(verdict, chosen))
             .toList());
     View view = change.nextView();

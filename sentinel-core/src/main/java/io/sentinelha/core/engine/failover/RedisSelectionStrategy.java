@@ -6,9 +6,12 @@ import io.sentinelha.core.engine.Restraint;
 import io.sentinelha.core.engine.TextValidator;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
+import io.sentinelha.core.engine.model.Assessment;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover.Selecting;
 import io.sentinelha.core.engine.model.MonitoredMaster;
+import io.sentinelha.core.engine.model.NodeSnapshot;
+import io.sentinelha.core.engine.model.SelectionContext;
 import java.util.Optional;
 
 /** The strategy for asynchronous replication, as with Redis Sentinel. */
@@ -24,7 +27,7 @@ class RedisSelectionStrategy implements SelectionStrategy {
   @Override
   public boolean isPossible() {
     return new DemotedMaster(ctx, master).canBeRestored()
-        || new SelectionContextFactory(ctx, master).bestReplica().filter(this::isSafe).isPresent();
+        || Assessor.assess(ctx, master).best().filter(this::isSafe).isPresent();
   }
 
   /** Whether promoting this replica would keep the guarantee of the group's write-safety. */
@@ -50,11 +53,12 @@ class RedisSelectionStrategy implements SelectionStrategy {
   /** Promotes the best replica, waits for fresher INFO, or aborts the attempt. */
   @Override
   public void replace(Selecting selecting) {
-    SelectionContext selection = new SelectionContextFactory(ctx, master).current();
+    Assessment group = Assessor.assess(ctx, master);
+    SelectionContext selection = group.selection();
     if (SelectionDelay.awaitsFreshInfo(ctx, selecting, selection, master.node().link.isRefused())) {
       return;
     }
-    Optional<DataNode> best = new SelectionContextFactory(ctx, master).bestReplica();
+    Optional<DataNode> best = group.best();
     if (prefersMaster(selecting, selection)) {
       new ReplicaPromotion(ctx, master)
           .restore("the demoted master still has its data and is promoted again");
@@ -71,7 +75,7 @@ class RedisSelectionStrategy implements SelectionStrategy {
     if (best.isEmpty()) {
       new ReplicaPromotion(ctx, master).abortWithoutReplica(selecting.forced());
     } else if (prepare(selecting, best.get())) {
-      announceRisk(selecting, best.get(), selection);
+      announceRisk(selecting, best.get(), group);
       new ReplicaPromotion(ctx, master).begin(selecting, best.get());
     }
   }
@@ -94,14 +98,13 @@ class RedisSelectionStrategy implements SelectionStrategy {
   }
 
   /** Publishes and records what the deadline or an operator gives up. */
-  private void announceRisk(Selecting selecting, DataNode chosen, SelectionContext c) {
+  private void announceRisk(Selecting selecting, DataNode chosen, Assessment group) {
+    SelectionContext c = group.selection();
     NodeSnapshot replica = NodeSnapshot.of(master, chosen);
     Optional<String> doubt =
-        ReplicaSelection.eligibility(replica, c)
-            .doubt()
-            .filter(any -> !master.topology.hasLostData());
-    new FailoverDelay(ctx, master)
-        .reason()
+        ReplicaSelection.eligibility(replica, c).doubt().filter(any -> !group.hasLostData());
+    group
+        .reasonToWait()
         .or(
             () ->
                 ReplicaSelection.overridden(replica, c)

@@ -1,6 +1,8 @@
 package io.sentinelha.core.engine.failover;
 
 import io.sentinelha.core.engine.History;
+import io.sentinelha.core.engine.model.NodeSnapshot;
+import io.sentinelha.core.engine.model.SelectionContext;
 import java.util.OptionalLong;
 
 /** Judges a replica's data against the group's, for the rules of {@link ReplicaSelection}. */

@@ -137,8 +137,8 @@ public record ReplicaPromotion(EngineContext ctx, MonitoredMaster master) {
   /** The replica rejected both forms of the command, so abort at once if another is eligible. */
   private void tryAnother(DataNode refusing) {
     refusing.task.refusedPromotion = true;
-    if (new SelectionContextFactory(ctx, master)
-        .bestReplica()
+    if (Assessor.assess(ctx, master)
+        .best()
         .filter(next -> !next.task.refusedPromotion)
         .isPresent()) {
       new FailoverAbort(ctx, master)

@@ -4,6 +4,7 @@ import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.model.Failover.Selecting;
+import io.sentinelha.core.engine.model.SelectionContext;
 import java.util.Optional;
 
 /** Decides whether the leader should wait for better information before it selects a replica. */

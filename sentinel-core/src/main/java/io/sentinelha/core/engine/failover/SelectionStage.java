@@ -33,7 +33,7 @@ record SelectionStage(EngineContext ctx, MonitoredMaster master) {
 
   private void switchOver(Selecting stage) {
     if (PromiseRound.mayInterruptMaster(ctx, master, stage, stage.began())) {
-      new SelectionContextFactory(ctx, master)
+      new Assessor(ctx, master)
           .switchoverTarget()
           .ifPresentOrElse(
               target -> strategy().switchTo(stage, target),

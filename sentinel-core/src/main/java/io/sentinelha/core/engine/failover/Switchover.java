@@ -16,6 +16,8 @@ import io.sentinelha.core.engine.model.Failover.SendingPromotion;
 import io.sentinelha.core.engine.model.FailoverReason;
 import io.sentinelha.core.engine.model.FailoverReason.SwitchoverRequest;
 import io.sentinelha.core.engine.model.MonitoredMaster;
+import io.sentinelha.core.engine.model.NodeSnapshot;
+import io.sentinelha.core.engine.model.SelectionContext;
 import java.util.Optional;
 
 /**
@@ -97,9 +99,9 @@ public record Switchover(EngineContext ctx, MonitoredMaster master) {
     if (new FailoverAbort(ctx, master).isUnreachable()) {
       return Optional.of("NOGOODPRIMARY The master cannot be reached, so writes cannot pause");
     }
-    SelectionContext selection = new SelectionContextFactory(ctx, master).current();
+    SelectionContext selection = Assessor.assess(ctx, master).selection();
     if (to.isEmpty()) {
-      return new SelectionContextFactory(ctx, master).bestReplica().isPresent()
+      return Assessor.assess(ctx, master).best().isPresent()
           ? Optional.empty()
           : Optional.of("NOGOODSLAVE No suitable replica to promote");
     }

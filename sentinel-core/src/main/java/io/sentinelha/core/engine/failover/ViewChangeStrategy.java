@@ -16,7 +16,7 @@ record ViewChangeStrategy(EngineContext ctx, MonitoredMaster master) implements 
   @Override
   public boolean isPossible() {
     return ServerViews.hasQuorum(master)
-        && (new SelectionContextFactory(ctx, master).bestReplica().isPresent()
+        && (Assessor.assess(ctx, master).best().isPresent()
             || new DemotedMaster(ctx, master).runsAsReplica());
   }
 

@@ -1,6 +1,8 @@
 package io.sentinelha.core.engine.failover;
 
 import io.sentinelha.core.engine.ZoneSettings.Policy;
+import io.sentinelha.core.engine.model.NodeSnapshot;
+import io.sentinelha.core.engine.model.SelectionContext;
 
 /** The conditions with which {@link ReplicaSelection} applies zone-policy. */
 final class ZoneRules {

@@ -34,13 +34,13 @@ record RuleRunner(EngineContext ctx, MasterRegistry registry) {
   void evaluate(Schedulable scheduled) {
     if (scheduled instanceof PeerSupervisor peer) {
       new Heartbeats(ctx, registry.nodes()).run(peer, registry.mastersOf(peer));
-    } else {
-      evaluate((MonitoredMaster) scheduled);
+    } else if (scheduled instanceof MonitoredMaster master) {
+      master.evaluate(() -> runRules(master));
     }
   }
 
-  private void evaluate(MonitoredMaster master) {
-    master.evaluated();
+  private void runRules(MonitoredMaster master) {
+
     new HelloHandler(ctx, registry).review(master);
     new FailoverAbort(ctx, master).reportInterruption();
     new RemovalTracker(ctx, master).run(registry);

@@ -7,9 +7,9 @@ import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.account.FailoverRecorder;
 import io.sentinelha.core.engine.context.EngineContext;
+import io.sentinelha.core.engine.failover.Assessor;
 import io.sentinelha.core.engine.failover.ProxyCoordinator;
 import io.sentinelha.core.engine.failover.ReplicaSelection;
-import io.sentinelha.core.engine.failover.SelectionContextFactory;
 import io.sentinelha.core.engine.failover.VoteHandler;
 import io.sentinelha.core.engine.model.MasterRegistry;
 import io.sentinelha.core.engine.model.MonitoredMaster;
@@ -101,7 +101,7 @@ public final class SupervisorEngine {
   public List<Account.Verdict> rankReplicas(String masterName) {
     return registry
         .master(masterName)
-        .map(p -> new SelectionContextFactory(ctx, p).current())
+        .map(p -> Assessor.assess(ctx, p).selection())
         .map(c -> ReplicaSelection.verdicts(c.replicas(), c))
         .orElse(List.of());
   }

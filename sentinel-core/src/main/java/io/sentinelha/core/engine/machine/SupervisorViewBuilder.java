@@ -10,18 +10,18 @@ import io.sentinelha.core.engine.SupervisorView.PeerView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
+import io.sentinelha.core.engine.failover.Assessor;
 import io.sentinelha.core.engine.failover.FailoverInhibitors;
-import io.sentinelha.core.engine.failover.NodeSnapshot;
 import io.sentinelha.core.engine.failover.ProxyCoordinator;
 import io.sentinelha.core.engine.failover.ReplicaSelection;
-import io.sentinelha.core.engine.failover.SelectionContext;
-import io.sentinelha.core.engine.failover.SelectionContextFactory;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.MasterRegistry;
 import io.sentinelha.core.engine.model.MonitoredMaster;
+import io.sentinelha.core.engine.model.NodeSnapshot;
 import io.sentinelha.core.engine.model.NodeTask.Reconfiguration;
 import io.sentinelha.core.engine.model.PeerState;
+import io.sentinelha.core.engine.model.SelectionContext;
 import io.sentinelha.core.engine.model.ZoneLookup;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -52,7 +52,9 @@ record SupervisorViewBuilder(EngineContext ctx, MasterRegistry registry) {
   }
 
   private PrimaryView of(MonitoredMaster master) {
-    SelectionContext selection = new SelectionContextFactory(ctx, master).atFailover();
+    // A master that is up is assumed to crash now.
+    SelectionContext selection =
+        Assessor.assess(ctx, master).selection().on(SelectionContext.Occasion.OUTAGE);
     Map<Endpoint, Eligibility> eligibility = new LinkedHashMap<>();
     for (NodeSnapshot replica : selection.replicas()) {
       eligibility.put(

@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -116,6 +117,8 @@ public final class MonitoredMaster extends Schedulable {
   // Caches, cleared on every change.
   private Optional<DurableState.Primary> durable = Optional.empty();
   private transient SupervisorView.@Nullable PrimaryView view;
+  private transient @Nullable Assessment assessment;
+  private transient boolean isEvaluating;
 
   /** Starts monitoring a master; its replicas and peers are added afterwards. */
   MonitoredMaster(
@@ -305,6 +308,7 @@ public final class MonitoredMaster extends Schedulable {
   public <T extends Failover> T advance(Transition<T> transition) {
     T next = transition.applyTo(failover);
     failover = next;
+    reassess();
     return next;
   }
 
@@ -456,6 +460,7 @@ public final class MonitoredMaster extends Schedulable {
     guardUnsatisfied = false;
     writeRefusal = WriteRefusal.NONE;
     electionTimer.reset();
+    reassess();
   }
 
   /** Makes a hello due at once on every node and peer. */
@@ -497,10 +502,26 @@ public final class MonitoredMaster extends Schedulable {
 
   // Scheduling.
 
-  /** Called when the rules begin to evaluate this master. */
-  public void evaluated() {
+  /** Runs the rules for this master. */
+  public void evaluate(Runnable rules) {
     evaluatedAt = ctx.now;
     view = null;
+    isEvaluating = true;
+    rules.run();
+    isEvaluating = false;
+    reassess();
+  }
+
+  /** It is computed on demand, since a healthy group needs none, and kept for one evaluation. */
+  public Assessment assessment(Supplier<Assessment> compute) {
+    Assessment current = assessment == null ? compute.get() : assessment;
+    assessment = isEvaluating ? current : null;
+    return current;
+  }
+
+  /** A rule has changed what the assessment rests on. */
+  public void reassess() {
+    assessment = null;
   }
 
   /**

@@ -45,6 +45,7 @@ public record DownDetection(EngineContext ctx, MonitoredMaster master) {
     boolean down = cause.isPresent();
     if (down && !node.isDown()) {
       node.health.wentDown(ctx.now);
+      master.reassess();
       if (cause.get() == Cause.ISOLATED) { // Explains +sdown for a master that answers pings.
         master.events.publish(EventName.MASTER_ISOLATED);
       }
@@ -56,6 +57,7 @@ public record DownDetection(EngineContext ctx, MonitoredMaster master) {
       }
     } else if (!down && node.isDown()) {
       node.health.cameUp(ctx.now);
+      master.reassess();
       if (node == master.node()) {
         master.electionTimer.masterIsUp();
         master.heldBackSince = EngineTime.NEVER;

@@ -70,7 +70,7 @@ final class PrincipleMutationTest {
             "ManualRoleChangeTest.aMasterThatImportsFromAnotherServerIsLeftAloneAsLongAsByRedisSentinel"),
         mutation(
             "operator: no adoption",
-            "failover.SelectionContext",
+            "model.SelectionContext",
             "return adopted.equals(Optional.of(node.address()));",
             "return false;",
             "ManualRoleChangeTest.theNodeFromWhichAllOthersReplicateIsAdoptedWhateverItsPriority",

@@ -1,16 +1,14 @@
-package io.sentinelha.core.engine.failover;
+package io.sentinelha.core.engine.model;
 
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.NodeData;
 import io.sentinelha.core.engine.PrimarySettings;
-import io.sentinelha.core.engine.model.OffsetLog;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
 /**
- * Everything that the choice of a replica depends on, as {@link SelectionContextFactory} captures
- * it.
+ * Everything that the choice of a replica depends on.
  *
  * @param excusedMillis for how long the master's guard has bounded the writes that replicas can
  *     miss
@@ -52,24 +50,44 @@ public record SelectionContext(
   private static final long RECENT_INFOS = 3;
   private static final long DOWN_AFTER_PERIODS = 10;
 
-  boolean isAdopted(NodeSnapshot node) {
+  /** The same group, on another occasion. */
+  public SelectionContext on(Occasion other) {
+    return new SelectionContext(
+        now,
+        other,
+        master,
+        excusedMillis,
+        replicas,
+        settings,
+        pingPeriod,
+        infoPeriod,
+        groupData,
+        adopted,
+        masterOffsets,
+        offsetFirst,
+        byRank,
+        members,
+        summary);
+  }
+
+  public boolean isAdopted(NodeSnapshot node) {
     return adopted.equals(Optional.of(node.address()));
   }
 
   /** Whether the master runs, and replies with errors. It then still has the group's data. */
-  boolean isMasterRefusing() {
+  public boolean isMasterRefusing() {
     return master.link().isRefusing(now);
   }
 
-  long longestSilence() {
+  public long longestSilence() {
     return RECENT_PINGS * pingPeriod;
   }
 
-  long oldestInfo() {
+  public long oldestInfo() {
     return master.isDown() ? RECENT_PINGS * pingPeriod : RECENT_INFOS * infoPeriod;
   }
 
-  long longestWithoutLink() {
+  public long longestWithoutLink() {
     // From the last reply: a supervisor in tilt marks the master as down long after it failed.
     long down =
         master.isDown() ? now - Math.min(master.downSince(), master.link().lastValidReply()) : 0;

@@ -1,4 +1,4 @@
-package io.sentinelha.core.engine.failover;
+package io.sentinelha.core.engine.model;
 
 import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.NodeData;
@@ -17,7 +17,7 @@ public record ReplicaSummary(boolean hasKeys, List<NodeSnapshot> furthest) {
 
   private record HistoryKey(Optional<String> id, boolean continuesGroup) {}
 
-  static ReplicaSummary of(List<NodeSnapshot> replicas, NodeData groupData, boolean byRank) {
+  public static ReplicaSummary of(List<NodeSnapshot> replicas, NodeData groupData, boolean byRank) {
     boolean hasKeys = false;
     Map<HistoryKey, NodeSnapshot> furthest = new LinkedHashMap<>();
     for (NodeSnapshot r : replicas) {

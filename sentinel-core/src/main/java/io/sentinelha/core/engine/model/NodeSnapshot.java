@@ -1,21 +1,17 @@
-package io.sentinelha.core.engine.failover;
+package io.sentinelha.core.engine.model;
 
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.LinkView;
 import io.sentinelha.core.engine.NodeData;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.context.EngineTime;
-import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.FailoverReason.SwitchoverRequest;
-import io.sentinelha.core.engine.model.LastInfo;
-import io.sentinelha.core.engine.model.MonitoredMaster;
-import io.sentinelha.core.engine.model.ZoneLookup;
 import io.sentinelha.quorum.view.Rank;
 import io.sentinelha.quorum.view.Report;
 import java.util.Optional;
 
 /**
- * A snapshot of one node: the input of {@link ReplicaSelection}.
+ * A snapshot of one node: the input of the replica selection.
  *
  * @param isAlias its address leads to the master's process
  * @param zone empty if it is not known
@@ -38,7 +34,7 @@ public record NodeSnapshot(
     boolean isReassigned) {
 
   /** No server listens on port 0. Its own address would block a replica in a TLS 1.3 handshake. */
-  static final Endpoint NO_MASTER = new Endpoint("127.0.0.1", 0);
+  public static final Endpoint NO_MASTER = new Endpoint("127.0.0.1", 0);
 
   public static NodeSnapshot of(MonitoredMaster master, DataNode node) {
     return new NodeSnapshot(
@@ -60,7 +56,7 @@ public record NodeSnapshot(
         master.topology.isAddressReassigned(node));
   }
 
-  NodeSnapshot asRequested() {
+  public NodeSnapshot asRequested() {
     return new NodeSnapshot(
         address,
         info,
@@ -76,36 +72,36 @@ public record NodeSnapshot(
         isReassigned);
   }
 
-  boolean isDown() {
+  public boolean isDown() {
     return downSince != EngineTime.NEVER;
   }
 
-  NodeData data() {
+  public NodeData data() {
     return info.data();
   }
 
-  long offset() {
+  public long offset() {
     return info.offset();
   }
 
   /** How much of the group's history it has, in bytes; or of its own, if the two are not linked. */
-  long progress(NodeData groupData, boolean byRank) {
+  public long progress(NodeData groupData, boolean byRank) {
     return byRank ? offset() : data().progressIn(groupData).orElse(offset());
   }
 
-  Rank rank() {
+  public Rank rank() {
     return info.report().map(Report::rank).orElse(Rank.NONE);
   }
 
   /** Whether it has been connected to this master since it started; assumed if it is fenced. */
-  boolean wasLinkedTo(Endpoint master) {
+  public boolean wasLinkedTo(Endpoint master) {
     return isReplica()
         && !info.wasNeverSynced()
         && (isFenced() || info.replicatesFrom().equals(Optional.of(master)));
   }
 
   /** Whether the leader of a lossless group has given it a master that cannot exist. */
-  boolean isFenced() {
+  public boolean isFenced() {
     return isReplica() && info.replicatesFrom().equals(Optional.of(NO_MASTER));
   }
 }

@@ -4,43 +4,49 @@ import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.NodeData;
 import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.engine.context.EngineContext;
-import io.sentinelha.core.engine.failover.SelectionContext.Occasion;
+import io.sentinelha.core.engine.model.Assessment;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.FailoverReason.SwitchoverRequest;
 import io.sentinelha.core.engine.model.MonitoredMaster;
+import io.sentinelha.core.engine.model.NodeSnapshot;
+import io.sentinelha.core.engine.model.ReplicaSummary;
+import io.sentinelha.core.engine.model.SelectionContext;
+import io.sentinelha.core.engine.model.SelectionContext.Occasion;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Builds the {@link SelectionContext} of a group from the engine's state. */
-public record SelectionContextFactory(EngineContext ctx, MonitoredMaster master) {
+/** Computes the {@link Assessment} of a group from the engine's state. */
+public record Assessor(EngineContext ctx, MonitoredMaster master) {
 
-  /** The replica that would be promoted now; empty if none is eligible. */
-  public Optional<DataNode> bestReplica() {
-    return best(current());
+  public static Assessment assess(EngineContext ctx, MonitoredMaster master) {
+    return master.assessment(new Assessor(ctx, master)::compute);
+  }
+
+  private Assessment compute() {
+    boolean hasLostData = master.topology.hasLostData();
+    SelectionContext selection =
+        capture(hasLostData, master.settings().offsetFirst() || master.settings().isLossless());
+    if (wouldLoseWrites(selection)) {
+      selection = capture(hasLostData, true);
+    }
+    return new Assessment(
+        selection,
+        hasLostData,
+        best(selection),
+        new FailoverDelay(ctx, master).reason(selection, hasLostData));
   }
 
   /** The replica that SENTINEL FAILOVER would promote now. */
-  public Optional<DataNode> bestIfForced() {
-    return best(create(occasion(true)));
+  Optional<DataNode> bestIfForced() {
+    return best(assess(ctx, master).selection().on(occasion(true)));
   }
 
   private Optional<DataNode> best(SelectionContext c) {
     return ReplicaSelection.best(c.replicas(), c).flatMap(best -> master.replica(best.address()));
-  }
-
-  /** The group at this moment. */
-  public SelectionContext current() {
-    boolean isForced = master.activeFailover().filter(Failover.Active::forced).isPresent();
-    return create(occasion(isForced));
-  }
-
-  /** The group as a failover would find it: a master that is up is assumed to have crashed. */
-  public SelectionContext atFailover() {
-    return create(Occasion.OUTAGE);
   }
 
   private Occasion occasion(boolean isForced) {
@@ -53,21 +59,15 @@ public record SelectionContextFactory(EngineContext ctx, MonitoredMaster master)
     return master.isDown() ? Occasion.OUTAGE : Occasion.PLANNED;
   }
 
-  private SelectionContext create(Occasion occasion) {
-    boolean offsetFirst = master.settings().offsetFirst() || master.settings().isLossless();
-    SelectionContext usual = capture(occasion, offsetFirst);
-    return wouldLoseWrites(usual) ? capture(occasion, true) : usual;
-  }
-
-  private SelectionContext capture(Occasion occasion, boolean offsetFirst) {
+  private SelectionContext capture(boolean hasLostData, boolean offsetFirst) {
     NodeSnapshot current = NodeSnapshot.of(master, master.node());
     List<NodeSnapshot> replicas =
         master.replicas().stream().map(node -> NodeSnapshot.of(master, node)).toList();
     boolean byRank = Fencing.changesViews(master);
-    NodeData groupData = groupData(current, replicas);
+    NodeData groupData = groupData(current, replicas, hasLostData);
     return new SelectionContext(
         ctx.now,
-        occasion,
+        occasion(master.activeFailover().filter(Failover.Active::forced).isPresent()),
         current,
         master.writeRefusal.excusedMillis(master.settings(), ctx.now),
         replicas,
@@ -83,8 +83,8 @@ public record SelectionContextFactory(EngineContext ctx, MonitoredMaster master)
         ReplicaSummary.of(replicas, groupData, byRank));
   }
 
-  private NodeData groupData(NodeSnapshot current, List<NodeSnapshot> replicas) {
-    boolean hasLostData = master.topology.hasLostData();
+  private NodeData groupData(
+      NodeSnapshot current, List<NodeSnapshot> replicas, boolean hasLostData) {
     NodeData seen = hasLostData ? master.node().restartTracker.before() : current.data();
 
     Stream<NodeSnapshot> others =
@@ -139,11 +139,12 @@ public record SelectionContextFactory(EngineContext ctx, MonitoredMaster master)
 
   /** The replica to promote: the requested one, or else the best. */
   Optional<DataNode> switchoverTarget() {
-    SelectionContext selection = current();
+    Assessment group = assess(ctx, master);
     Optional<Endpoint> to = master.failover().switchover().flatMap(SwitchoverRequest::to);
     return to.isEmpty()
-        ? bestReplica()
+        ? group.best()
         : to.flatMap(master::replica)
-            .filter(r -> ReplicaSelection.isEligible(NodeSnapshot.of(master, r), selection));
+            .filter(
+                r -> ReplicaSelection.isEligible(NodeSnapshot.of(master, r), group.selection()));
   }
 }

@@ -1,0 +1,17 @@
+package io.sentinelha.core.engine.model;
+
+import java.util.Optional;
+
+/**
+ * What the observations of a group amount to. The rules of one evaluation share it until they
+ * change the master's state or the failover's stage, and the reports read the same values.
+ *
+ * @param hasLostData the master restarted without data that a replica could take over with
+ * @param best the replica that would be promoted now
+ * @param reasonToWait why a failover would lose more than the master's last writes
+ */
+public record Assessment(
+    SelectionContext selection,
+    boolean hasLostData,
+    Optional<DataNode> best,
+    Optional<String> reasonToWait) {}
