@@ -9,7 +9,6 @@ import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover.AwaitingPromotion;
 import io.sentinelha.core.engine.model.Failover.Promising;
-import io.sentinelha.core.engine.model.Failover.Reconfiguring;
 import io.sentinelha.core.engine.model.Failover.Selecting;
 import io.sentinelha.core.engine.model.Failover.SendingPromotion;
 import io.sentinelha.core.engine.model.FailoverReason;
@@ -151,6 +150,8 @@ public record ReplicaPromotion(EngineContext ctx, MonitoredMaster master) {
     if (awaiting.hasRestarted()) {
       new FailoverAbort(ctx, master)
           .abort(EventName.ABORT_SLAVE_TIMEOUT, "the chosen replica has restarted");
+    } else if (hasTakenOver(awaiting)) {
+      confirm(awaiting);
     } else if (mayStillObey(awaiting) && !isLate(awaiting.since())) {
       if (awaiting.chosen().isDown()) {
         new WritePause(ctx, master).lift(); // The wait is too long to hold the clients.
@@ -192,28 +193,20 @@ public record ReplicaPromotion(EngineContext ctx, MonitoredMaster master) {
     return ctx.isDue(since + most + 1);
   }
 
-  /** Advances a failover in progress by a node's INFO. */
-  public void infoReceived(DataNode node) {
-    if (master.failover() instanceof AwaitingPromotion awaiting && awaiting.chosen() == node) {
-      confirm(awaiting);
-    } else if (master.failover() instanceof Reconfiguring stage
-        && node != master.node()
-        && node.role.reported == Role.REPLICA) {
-      new ReplicaReconfiguration(ctx, master).replicaReported(stage, node);
-    }
-  }
-
-  /** The chosen server has sent INFO. Once it confirms the promotion, the failover cannot abort. */
-  private void confirm(AwaitingPromotion awaiting) {
+  private static boolean hasTakenOver(AwaitingPromotion awaiting) {
     DataNode promoted = awaiting.chosen();
     Optional<Term> led = promoted.info().report().filter(Report::leading).map(Report::promised);
-    boolean hasTakenOver =
-        awaiting.lead().isPresent()
-            ? led.equals(awaiting.lead().map(lead -> lead.view().term()))
-            : promoted.role.reported == Role.PRIMARY && !promoted.isInfoPending();
-    if (!hasTakenOver || awaiting.hasRestarted()) {
-      return;
-    }
+    return awaiting.lead().isPresent()
+        ? led.equals(awaiting.lead().map(lead -> lead.view().term()))
+        : promoted.role.reported == Role.PRIMARY
+            && !promoted.isInfoPending()
+            && promoted.info().receivedAt() >= awaiting.since();
+  }
+
+  /** From here on, the failover cannot abort. */
+  private void confirm(AwaitingPromotion awaiting) {
+    DataNode promoted = awaiting.chosen();
+    ctx.wakeAt(ctx.now); // The rules that have already run depend on the outcome.
     if (promoted == master.node()) {
       new MasterReelection(ctx, master).won(awaiting);
       for (DataNode replica : master.replicas()) {
@@ -225,10 +218,7 @@ public record ReplicaPromotion(EngineContext ctx, MonitoredMaster master) {
       }
       return;
     }
-    if (new WritePause(ctx, master).hasExpired()) {
-      new FailoverAbort(ctx, master).undo();
-      return;
-    }
+
     master.configEpoch = awaiting.epoch();
     long version = master.scheduleSave();
     master.advance(awaiting.toReconfiguring(version, ctx.now));

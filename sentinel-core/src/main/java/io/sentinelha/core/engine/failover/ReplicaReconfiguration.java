@@ -49,6 +49,9 @@ public record ReplicaReconfiguration(EngineContext ctx, MonitoredMaster master) 
       demoteFormer(stage);
       return; // The stage has changed, so it is evaluated again.
     }
+    master.replicas().stream()
+        .filter(r -> r.role.reported == Role.REPLICA)
+        .forEach(r -> trackProgress(stage, r));
     expire();
     if (hasLostWrites(stage)) {
       master.scheduleEvaluation(); // The new master needs a failover of its own.
@@ -206,7 +209,7 @@ public record ReplicaReconfiguration(EngineContext ctx, MonitoredMaster master) 
   }
 
   /** Advances a replica's reconfiguration by its latest INFO. */
-  void replicaReported(Reconfiguring stage, DataNode replica) {
+  private void trackProgress(Reconfiguring stage, DataNode replica) {
     if (replica.task.reconfiguration == Reconfiguration.SENT
         && replica.info().replicatesFrom().equals(Optional.of(stage.promoted().address))) {
       replica.task.reconfiguration = Reconfiguration.IN_PROGRESS;

@@ -10,7 +10,6 @@ import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.failover.Fencing;
 import io.sentinelha.core.engine.failover.GroupMemory;
 import io.sentinelha.core.engine.failover.RemovalTracker;
-import io.sentinelha.core.engine.failover.ReplicaPromotion;
 import io.sentinelha.core.engine.failover.ServerViews;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MonitoredMaster;
@@ -44,9 +43,7 @@ public record InfoReplyHandler(EngineContext ctx, MonitoredMaster master) {
         && (master.isDown() || ServerViews.ledBy(master, master.node()).isEmpty())) {
       discoverMembers();
     }
-    if (!ctx.tilt.isActive()) {
-      new ReplicaPromotion(ctx, master).infoReceived(node);
-    }
+
     if (node.blocksHellos() && !node.hello.isIdle()) {
       node.link.closeAll(); // The hello blocks all later commands, even FAILOVER ABORT.
     }
