@@ -84,7 +84,7 @@ public final class SimulatedDataServer extends SimulatedHost {
   public boolean cannotSave;
 
   /** What INFO reports as availability_zone. */
-  String zone = "";
+  public String zone = "";
 
   /** It started from a file without a replication ID, such as redis-server's append-only file. */
   boolean lacksReplicationId;

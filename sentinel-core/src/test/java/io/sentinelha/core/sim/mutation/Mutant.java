@@ -31,6 +31,7 @@ import javax.tools.SimpleJavaFileObject;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.StandardLocation;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.BeforeEach;
 
 /**
  * The product and the simulation with one mutation applied. The mutated source file is compiled in
@@ -91,8 +92,15 @@ final class Mutant {
             .orElseThrow();
     constructor.setAccessible(true);
     test.setAccessible(true);
+    Object instance = constructor.newInstance();
+    for (Method setUp : type.getDeclaredMethods()) {
+      if (setUp.isAnnotationPresent(BeforeEach.class)) {
+        setUp.setAccessible(true);
+        setUp.invoke(instance);
+      }
+    }
     try {
-      test.invoke(constructor.newInstance(), arguments);
+      test.invoke(instance, arguments);
       return false;
     } catch (InvocationTargetException e) {
       return true;

@@ -83,6 +83,31 @@ final class PrincipleMutationTest {
             "LeftAloneTest.theOnlyCopyIsLeftAloneUntilOneCommandDecides",
             true),
         mutation(
+            "hellos: any master is followed",
+            "watch.HelloFilter",
+            "if (master.topology.has(named)) {",
+            "if (named.isReachable()) {",
+            "ForeignHelloTest.anotherGroupsMasterIsReportedAndNotFollowed",
+            false),
+        mutation(
+            "isolation: the successor needs no replica",
+            "failover.IsolatedMaster",
+            "healthy.size() > master",
+            "healthy.size() >= master",
+            "GrayFailureTest.theOnlyReplicaIsNotPromotedBecauseItWouldRefuseWritesToo"),
+        mutation(
+            "fence: replicas go on acknowledging",
+            "failover.RedisFences",
+            "&& !holds(replica) && !refusesMaster;",
+            "&& false;",
+            "LosslessRedisTest.fencedReplicaHasNoServerToConnectTo"),
+        mutation(
+            "identity: a server is its address",
+            "model.Topology",
+            "learnAlias(node, before);",
+            "",
+            "RoutinesTest.supervisorsThatKnowTheMasterByTwoAddressesFailItOverTogether"),
+        mutation(
             "reconciler: non-voters confirm",
             "model.MonitoredMaster",
             "ctx.isVoter(o.peer.runId) && condition",

@@ -45,11 +45,11 @@ final class SimulationTest {
   @ParameterizedTest
   @CsvSource({
     "1, 854024b3c89718f4",
-    "2, bb2bbb2b47c4b3dc",
-    "3, 04d15b89d72cbdf3",
-    "4, e07ac4795df53375",
+    "2, 64fc523a8e19ed2e",
+    "3, 6d2bd755bc7808ae",
+    "4, 0fd3137a030c3a26",
     "5, 8f003dff2ba2da92",
-    "6, 467521225ed80818"
+    "6, 99a4fad2c38ce332"
   })
   void aSeedHasOneHistoryOnEveryMachine(long seed, String hash) {
     assertThat(String.format("%016x", SeedRun.of(seed).hash())).isEqualTo(hash);

@@ -7,6 +7,7 @@ import io.sentinelha.core.engine.Guard;
 import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.ProxyState;
+import io.sentinelha.core.engine.WriteSafety;
 import io.sentinelha.core.sim.SimulatedDataServer;
 import io.sentinelha.core.sim.SimulatedHost;
 import io.sentinelha.core.sim.SimulatedSentinel;
@@ -55,6 +56,9 @@ final class ScenarioRunner {
     for (String group : options.getOrDefault("primaries", SimulationRun.MASTER).split(",")) {
       world.addGroup(group, (int) number(options, "replicas", 2));
     }
+    if (settings(options).isLossless()) {
+      world.servers().forEach(server -> server.setGuard(settings(options).enforcedGuard()));
+    }
     for (int i = 0; i < number(options, "supervisors", 3); i++) {
       world.begin(world.addSupervisor(settings(options)));
     }
@@ -69,13 +73,17 @@ final class ScenarioRunner {
   private static PrimarySettings settings(Map<String, String> options) {
     Guard guard =
         options.containsKey("guard") ? new Guard((int) number(options, "guard", 0), 10) : Guard.OFF;
-    return PrimarySettings.defaults((int) number(options, "quorum", 2))
-        .withDownAfterMillis(duration(options, "down-after", "1s"))
-        .withRefusedDownAfterMillis(duration(options, "refused-down-after", "0s"))
-        .withRebootDownAfterMillis(duration(options, "reboot-down-after", "0s"))
-        .withFailoverTimeoutMillis(duration(options, "failover-timeout", "10s"))
-        .withParallelSyncs((int) number(options, "parallel-syncs", 1))
-        .withGuard(guard);
+    PrimarySettings settings =
+        PrimarySettings.defaults((int) number(options, "quorum", 2))
+            .withDownAfterMillis(duration(options, "down-after", "1s"))
+            .withRefusedDownAfterMillis(duration(options, "refused-down-after", "0s"))
+            .withRebootDownAfterMillis(duration(options, "reboot-down-after", "0s"))
+            .withFailoverTimeoutMillis(duration(options, "failover-timeout", "10s"))
+            .withParallelSyncs((int) number(options, "parallel-syncs", 1))
+            .withGuard(guard);
+    return "lossless".equals(options.get("write-safety"))
+        ? settings.withWriteSafety(WriteSafety.LOSSLESS)
+        : settings;
   }
 
   private static long number(Map<String, String> options, String name, long otherwise) {
@@ -120,6 +128,7 @@ final class ScenarioRunner {
   private void executeSpecial(String command, String[] w) {
     switch (w[0]) {
       case "priority" -> data(w[1]).setPriority(Integer.parseInt(w[2]));
+      case "zone" -> data(w[1]).zone = w[2];
       case "foreign" -> data(w[1]).makeForeign();
       case "set-guard" -> data(w[1]).setGuard(new Guard(Integer.parseInt(w[2]), 10));
       case "refuse-transactions" -> data(w[1]).refusesTransactions = true;
