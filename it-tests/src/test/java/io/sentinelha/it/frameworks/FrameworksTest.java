@@ -50,7 +50,7 @@ final class FrameworksTest {
   private static final int FAILOVER_MILLIS = 10_000;
   private static final int ERROR_LIMIT_MILLIS = 1_000;
   private static final int HANG_MILLIS = 20_000;
-  private static final int PROXIES = 3;
+  private static final int PROXIES = TIMED ? 3 : 2;
 
   /** Except during a crash, a stall of a busy machine must not cause a failover. */
   private static final int STEADY_DOWN_AFTER_MILLIS = TIMED ? DOWN_AFTER_MILLIS : WAIT_MILLIS;
@@ -93,7 +93,8 @@ final class FrameworksTest {
     List<Integer> plain = startProxy(group, hold);
     List<Integer> disconnecting =
         startProxy(group, hold + (HAS_ON_FAILURE ? " --on-failure disconnect" : ""));
-    List<Integer> shortHold = startProxy(group, "--hold-timeout 2s");
+    // On a busy machine, a switchover can outlast the hold that Redisson's recipe has.
+    List<Integer> shortHold = TIMED ? startProxy(group, "--hold-timeout 2s") : plain;
     for (Framework framework : Framework.values()) {
       List<Integer> recommended =
           switch (framework) {
