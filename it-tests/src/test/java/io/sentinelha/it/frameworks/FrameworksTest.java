@@ -132,7 +132,8 @@ final class FrameworksTest {
       Thread.sleep(LETTUCE_QUIET_MILLIS);
     }
     prepareWorkloads();
-    Switchovers.perform(group.supervisors().get(0), PROXIES);
+    String[] timeout = TIMED ? new String[0] : new String[] {"TIMEOUT", "50000"};
+    Switchovers.perform(group.supervisors().get(0), PROXIES, timeout);
     group.awaitSwitch(WAIT_MILLIS);
     group.awaitHealthy(WAIT_MILLIS);
     awaitNewJobs(workload -> !workload.setup.proxied());

@@ -7,16 +7,18 @@ import io.sentinelha.group.ServerProcess;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Waits until a group is ready for a switchover, and then requests it once. */
 public final class Switchovers {
   private Switchovers() {}
 
   /** Performs a switchover once so many proxies are registered, and waits for their release. */
-  public static void perform(ServerProcess leader, int proxies) throws IOException {
+  public static void perform(ServerProcess leader, int proxies, String... options)
+      throws IOException {
     int logged = leader.output().length();
     try (RespClient client = new RespClient(leader.port, RunningProxy.TIMEOUT_MILLIS)) {
-      switchOver(client, proxies);
+      switchOver(client, proxies, options);
     }
     RunningProxy.until(() -> leader.output().indexOf("-proxy-hold ", logged) >= 0);
   }
@@ -26,9 +28,13 @@ public final class Switchovers {
     switchOver(leader, 0);
   }
 
-  private static void switchOver(RespClient leader, int proxies) throws IOException {
+  private static void switchOver(RespClient leader, int proxies, String... options)
+      throws IOException {
     RunningProxy.until(() -> isReady(leader, proxies));
-    assertThat(RespClient.text(leader.call("SENTINEL", "SWITCHOVER", NAME))).isEqualTo("OK");
+    String[] command =
+        Stream.concat(Stream.of("SENTINEL", "SWITCHOVER", NAME), Stream.of(options))
+            .toArray(String[]::new);
+    assertThat(RespClient.text(leader.call(command))).isEqualTo("OK");
   }
 
   private static boolean isReady(RespClient leader, int proxies) throws IOException {
