@@ -21,6 +21,11 @@ import java.util.Optional;
 /** The processes of one run: the data nodes, three supervisors, and any outside servers. */
 final class ComparedGroup implements AutoCloseable {
 
+  static final String HOST = "127.0.0.1";
+
+  /** The servers' second address. Debian maps a host's own name to it. */
+  static final String ALIAS = "127.0.1.1";
+
   private static final String GUARD_LAG_SECONDS = "2";
 
   /** A paused master holds a write, and the run must go on meanwhile. */
@@ -55,6 +60,7 @@ final class ComparedGroup implements AutoCloseable {
   final ComparedScenario scenario;
   final ProcessGroup processes;
   final List<ComparedServer> servers;
+  final List<ComparedSupervisor> supervisors;
 
   private final Path directory;
   private final List<ServerProcess> outsiders = new ArrayList<>();
@@ -73,6 +79,8 @@ final class ComparedGroup implements AutoCloseable {
     processes = ProcessGroup.start(setup, directory, this::prepare);
     servers =
         processes.servers().stream().map(p -> new ComparedServer(p, directory, scenario)).toList();
+    this.supervisors =
+        processes.supervisors().stream().map(p -> new ComparedSupervisor(p, directory)).toList();
   }
 
   private List<String> serverCommand() {
@@ -80,6 +88,7 @@ final class ComparedGroup implements AutoCloseable {
     List<String> command = new ArrayList<>(List.of(topology.binary().path(), "{conf}"));
     // By default a master that is told to stop waits 10 s for a lagging replica.
     command.addAll(List.of("--shutdown-timeout", "1", "--repl-backlog-size", "16kb"));
+    command.addAll(List.of("--bind", HOST, ALIAS));
     if (topology.persistence() != Persistence.NO_PERSISTENCE) {
       command.addAll(List.of("--save", "3600", "1"));
     }
@@ -138,18 +147,26 @@ final class ComparedGroup implements AutoCloseable {
 
   /** Returns the server that a majority of the supervisors name as master. */
   Optional<ComparedServer> namedMaster() {
-    List<String> named = new ArrayList<>();
+    List<Integer> named = new ArrayList<>();
     for (ServerProcess supervisor : processes.supervisors()) {
-      List<RespValue> address =
-          RespClient.elements(
-              clients.call(supervisor.port, "SENTINEL", "GET-MASTER-ADDR-BY-NAME", NAME));
-      String port = address.size() == 2 ? RespClient.text(address.get(1)) : "";
-      if (!port.isEmpty() && named.contains(port)) {
-        return serverAt(port);
+      int port = portNamedBy(supervisor.port);
+      if (port != 0 && named.contains(port)) {
+        return serverAt("" + port);
       }
       named.add(port);
     }
     return Optional.empty();
+  }
+
+  /** The port of the master that a supervisor names, or 0. */
+  int portNamedBy(int supervisor) {
+    List<RespValue> address =
+        RespClient.elements(clients.call(supervisor, "SENTINEL", "GET-MASTER-ADDR-BY-NAME", NAME));
+    return address.size() == 2 ? Integer.parseInt(RespClient.text(address.get(1))) : 0;
+  }
+
+  boolean isReplica(ComparedServer server) {
+    return clients.text(server.port, "INFO", "replication").contains("role:slave");
   }
 
   Optional<ComparedServer> serverAt(String port) {
@@ -186,14 +203,29 @@ final class ComparedGroup implements AutoCloseable {
 
   /** Starts a master with its own keys that belongs to no group, and returns its port. */
   int startOutsider() throws IOException {
+    int port = startEmptyOutsider();
+    GroupKeys.OUTSIDE.writeTo(clients, port);
+    return port;
+  }
+
+  /** The same with a replica, which shows the supervisors that the master belongs elsewhere. */
+  int startOutsideGroup() throws IOException {
+    int master = startOutsider();
+    int replica = startEmptyOutsider();
+    clients.require(replica, "REPLICAOF", HOST, "" + master);
+    Await.until(
+        "the outside replica is linked", 30_000, () -> ProcessGroup.isLinked(replica, master));
+    return master;
+  }
+
+  private int startEmptyOutsider() throws IOException {
     int port = Ports.free(1).get(0);
     String name = "outsider" + outsiders.size();
     List<String> command =
         new ArrayList<>(List.of(scenario.topology().binary().path(), "--port", "" + port));
-    command.addAll(List.of("--bind", "127.0.0.1", "--save", "", "--repl-diskless-sync-delay", "0"));
+    command.addAll(List.of("--bind", HOST, "--save", "", "--repl-diskless-sync-delay", "0"));
     outsiders.add(ServerProcess.start(command, directory.resolve(name), name, port));
     Await.ready(port);
-    GroupKeys.OUTSIDE.writeTo(clients, port);
     return port;
   }
 

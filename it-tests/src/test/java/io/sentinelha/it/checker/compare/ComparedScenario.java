@@ -1,21 +1,24 @@
 package io.sentinelha.it.checker.compare;
 
 import io.sentinelha.testkit.ServerBinary;
+import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A group, its workload and two incidents. The second follows a stage of the first. */
+/** A group, its workload, and one or two incidents. */
 record ComparedScenario(
     long seed,
     Topology topology,
     Workload workload,
     int firstDelayMillis,
     Incident first,
-    Stage stage,
-    int secondDelayMillis,
-    Incident second) {
+    Optional<Sequel> second) {
+
+  /** A second incident, which follows a stage of the first. */
+  record Sequel(Stage stage, int delayMillis, Incident incident) {}
 
   static final int BRIEF_MILLIS = 1_000;
 
@@ -58,8 +61,12 @@ record ComparedScenario(
     ENDED
   }
 
+  List<Incident> incidents() {
+    return second.map(sequel -> List.of(first, sequel.incident)).orElse(List.of(first));
+  }
+
   boolean has(Predicate<Incident> test) {
-    return test.test(first) || test.test(second);
+    return incidents().stream().anyMatch(test);
   }
 
   /** redis-sentinel pings and reconnects once a second, so a brief outage can appear 2 s longer. */
@@ -95,7 +102,9 @@ record ComparedScenario(
                 topology.hasPreferredReplica ? "priorities" : "")
             .filter(word -> !word.isEmpty())
             .collect(Collectors.joining(", "));
-    return "%s; after %d ms: %s; %s + %d ms: %s"
-        .formatted(group, firstDelayMillis, first, label(stage), secondDelayMillis, second);
+    return "%s; after %d ms: %s".formatted(group, firstDelayMillis, first)
+        + second
+            .map(s -> "; %s + %d ms: %s".formatted(label(s.stage), s.delayMillis, s.incident))
+            .orElse("");
   }
 }

@@ -9,6 +9,8 @@ import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 
 /** A data node of a run: its process, its files, and what the incidents have done to it. */
 final class ComparedServer {
@@ -24,7 +26,7 @@ final class ComparedServer {
   /** The REPLICAOF commands that the operator has sent to the present process. */
   int operatorCommands;
 
-  /** Whether the operator has told it to replicate from a server of the group. */
+  /** Whether the operator has asked for another server of the group to take its place. */
   boolean isDemotedByOperator;
 
   private final Path home;
@@ -86,6 +88,13 @@ final class ComparedServer {
     Files.deleteIfExists(snapshot());
     new ScratchDirectory(home.resolve("appendonlydir")).close();
     hasLostData = true;
+  }
+
+  void forgetMaster() throws IOException {
+    Path file = home.resolve("server.conf");
+    List<String> lines = new ArrayList<>(Files.readAllLines(file));
+    lines.removeIf(line -> line.matches("(replicaof|slaveof) .*"));
+    Files.write(file, lines);
   }
 
   /** Puts a directory where the snapshot belongs, so that every save fails. */

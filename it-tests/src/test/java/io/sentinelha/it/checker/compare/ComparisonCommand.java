@@ -33,6 +33,11 @@ public final class ComparisonCommand {
   @Option(names = "--seed", split = ",", description = "Run only these seeds.")
   private List<Long> seeds = new ArrayList<>();
 
+  @Option(
+      names = "--incidents",
+      description = "1 or 2 in every scenario. Default: one for odd seeds, two for even ones.")
+  private Optional<Integer> incidents = Optional.empty();
+
   @Option(names = "--parallel", defaultValue = "8", description = "Scenarios at the same time.")
   private int parallel;
 
@@ -50,6 +55,9 @@ public final class ComparisonCommand {
     if (count < 1 || parallel < 1 || parallel > MAX_PARALLEL) {
       return Optional.of("--seeds must be positive, and --parallel from 1 to " + MAX_PARALLEL);
     }
+    if (incidents.filter(n -> n != 1 && n != 2).isPresent()) {
+      return Optional.of("--incidents must be 1 or 2");
+    }
     try {
       if (!describes) {
         scenarios().forEach(scenario -> scenario.topology().binary().path());
@@ -63,7 +71,7 @@ public final class ComparisonCommand {
   private List<ComparedScenario> scenarios() {
     List<Long> all =
         seeds.isEmpty() ? LongStream.range(from, from + count).boxed().toList() : seeds;
-    return all.stream().distinct().map(ScenarioGenerator::draw).toList();
+    return all.stream().distinct().map(seed -> ScenarioGenerator.draw(seed, incidents.orElse(2 - Math.floorMod(seed, 2)))).toList();
   }
 
   /** Prints a line for each scenario and a summary, and returns whether all of them passed. */

@@ -15,7 +15,10 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
-/** Judges a run of the product against redis-sentinel's run of the same scenario. */
+/**
+ * Judges a run of the product against redis-sentinel's run of the same scenario. The promises about
+ * elections, outages and the final master hold always; those about data hold after one incident.
+ */
 final class ComparisonVerdict {
 
   /** The failover-timeout of both runs, and thus the deadline of all protective waits. */
@@ -37,12 +40,15 @@ final class ComparisonVerdict {
     SAME,
     BETTER,
     INTENDED,
-    /** The runs took different courses, so only the rule against erasing data was checked. */
+    /** The runs took different courses, so each was only judged on its own. */
     INCOMPARABLE,
+    /** Worse after two incidents, in a way that is promised only after one. */
+    TOLERATED,
     WORSE
   }
 
   final List<String> violations = new ArrayList<>();
+  final List<String> tolerated = new ArrayList<>();
   final Set<IntendedDifference> intended = EnumSet.noneOf(IntendedDifference.class);
 
   private final ComparedScenario scenario;
@@ -53,14 +59,20 @@ final class ComparisonVerdict {
     this.scenario = scenario;
     this.product = product;
     this.reference = reference;
+    checkEnding();
+    checkKeys();
+    if (product.votedTwice()) {
+      violations.add("vote: a supervisor voted for two leaders in one epoch");
+    }
     if (product.erased()) {
-      violations.add("erased: a REPLICAOF erased an unrelated server or the only copy");
+      afterOneIncident("erased: a REPLICAOF erased an unrelated server or the only copy");
     } else if (reference.erased()) {
       intended.add(NODE_LEFT_ALONE);
     }
     if (isComparable()) {
       compareData();
       compareFailovers();
+      compareSplits();
     }
     // A run that misses a stage because its group stays down must not pass as incomparable.
     if (isComparable() || product.course().contains(ScenarioRun.STAGE_MISSED_IN_OUTAGE)) {
@@ -71,6 +83,9 @@ final class ComparisonVerdict {
   Grade grade() {
     if (!violations.isEmpty()) {
       return Grade.WORSE;
+    }
+    if (!tolerated.isEmpty()) {
+      return Grade.TOLERATED;
     }
     if (!isComparable()) {
       return Grade.INCOMPARABLE;
@@ -91,9 +106,44 @@ final class ComparisonVerdict {
     return product.course().equals(reference.course());
   }
 
+  private void afterOneIncident(String finding) {
+    (scenario.second().isEmpty() ? violations : tolerated).add(finding);
+  }
+
+  private void checkEnding() {
+    if (product.ending() != Ending.UNWRITABLE && !product.isUnited()) {
+      violations.add("split: the group does not end with one master that all supervisors name");
+    }
+    if (product.ending() == Ending.UNWRITABLE && product.couldAcceptWrites()) {
+      violations.add("override: SENTINEL FAILOVER does not end the outage of healthy servers");
+    }
+  }
+
+  /** A replica with the data must keep it, and win, whatever happens under redis-sentinel. */
+  private void checkKeys() {
+    Incident incident = scenario.first();
+    // Without a delay, a replica can copy an emptied master before any supervisor has seen it.
+    boolean isRace =
+        incident.length() == Incident.Length.BRIEF && !scenario.topology().delaysSync();
+    if (scenario.second().isEmpty()
+        && !incident.kind().stopsAllServers()
+        && !isRace
+        && product.keys() < GroupKeys.SIZE) {
+      violations.add("keys: the group lost data that a running server had");
+    }
+  }
+
+  private void compareSplits() {
+    if (product.splitMillis() > reference.splitMillis() + INFO_PERIOD_MILLIS + MARGIN_MILLIS) {
+      afterOneIncident(
+          "masters: there are several for %d ms instead of %d ms"
+              .formatted(product.splitMillis(), reference.splitMillis()));
+    }
+  }
+
   private void compareData() {
     if (product.keys() < reference.keys()) {
-      violations.add("keys: %d are left instead of %d".formatted(product.keys(), reference.keys()));
+      afterOneIncident("keys: %d are left instead of %d".formatted(product.keys(), reference.keys()));
     }
     for (int phase = 0; phase < product.writes().size(); phase++) {
       Writes own = product.writes().get(phase);
@@ -103,7 +153,7 @@ final class ComparisonVerdict {
       // A lost write counts only if redis-sentinel acknowledged and kept one in its place.
       int excess = Math.min(lost - other.lost(), other.kept());
       if (excess > (other.lost() > IN_FLIGHT_WRITES ? WINDOW_WRITES : IN_FLIGHT_WRITES)) {
-        violations.add(
+        afterOneIncident(
             "writes: %d are lost instead of %d in phase %d".formatted(lost, other.lost(), phase));
       }
     }
@@ -114,7 +164,7 @@ final class ComparisonVerdict {
     allowMore(MasterState.REFUSING_WITHOUT_REPLICAS, ISOLATED_MASTER_REPLACED);
 
     if (reference.ending() == Ending.WRITABLE && hasMore(MasterState.ANSWERING)) {
-      violations.add("failover: a master that answered was replaced, and redis-sentinel kept it");
+      afterOneIncident("failover: a master that answered was replaced, and redis-sentinel kept it");
     }
     if (scenario.topology().hasPreferredReplica()
         && !product.failovers().isEmpty()
@@ -137,14 +187,15 @@ final class ComparisonVerdict {
 
   private void compareOutages() {
     if (product.ending().compareTo(reference.ending()) > 0) {
-      if (product.isBlockedBySparedNode()) {
-        intended.add(NODE_LEFT_ALONE);
-      } else if (reference.ending() == Ending.WRITABLE) {
+      if (reference.erased() && !product.couldAcceptWrites()) {
+        return; // redis-sentinel got its master or its replica by erasing a server.
+      }
+      if (reference.ending() == Ending.WRITABLE) {
         violations.add(
             "outage: writes do not resume"
                 + (product.ending() == Ending.UNWRITABLE ? ", even on" : " until")
                 + " SENTINEL FAILOVER");
-      } else {
+      } else if (!product.couldAcceptWrites()) {
         violations.add("override: SENTINEL FAILOVER ends the outage only under redis-sentinel");
       }
     } else if (reference.ending() == Ending.WRITABLE) {
@@ -159,9 +210,14 @@ final class ComparisonVerdict {
     long margin = MARGIN_MILLIS + (hasRoleCommand ? unnoticed : 0);
     long excess = outage.millis() - reference.outageMillis() - margin;
     if (excess > Math.min(DEADLINE_MILLIS, outage.absentMillis() + outage.transferMillis())) {
-      violations.add(
+      String delay =
           "delay: writes resume after %d ms instead of %d ms; a server was absent for %d ms"
-              .formatted(outage.millis(), reference.outageMillis(), outage.absentMillis()));
+              .formatted(outage.millis(), reference.outageMillis(), outage.absentMillis());
+      if (excess > DEADLINE_MILLIS) {
+        violations.add(delay);
+      } else {
+        afterOneIncident(delay);
+      }
     } else if (excess > 0) {
       intended.add(PROTECTIVE_WAIT);
     }

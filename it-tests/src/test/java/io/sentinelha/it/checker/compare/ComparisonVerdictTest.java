@@ -7,6 +7,7 @@ import static io.sentinelha.it.checker.compare.ComparisonVerdict.WINDOW_WRITES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.it.checker.compare.ComparedScenario.Persistence;
+import io.sentinelha.it.checker.compare.ComparedScenario.Sequel;
 import io.sentinelha.it.checker.compare.ComparedScenario.Stage;
 import io.sentinelha.it.checker.compare.ComparedScenario.Topology;
 import io.sentinelha.it.checker.compare.ComparedScenario.Workload;
@@ -19,6 +20,7 @@ import io.sentinelha.it.checker.compare.ScenarioResult.Writes;
 import io.sentinelha.testkit.FirstTier;
 import io.sentinelha.testkit.ServerBinary;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 @FirstTier
@@ -27,16 +29,7 @@ final class ComparisonVerdictTest {
   private static final Incident KILL =
       new Incident(Incident.Kind.KILL, Incident.Target.MASTER, Incident.Length.LONG);
 
-  private static final ComparedScenario SCENARIO =
-      new ComparedScenario(
-          1,
-          new Topology(ServerBinary.REDIS, 3, Persistence.AOF, false, false, true),
-          Workload.STEADY_WRITES,
-          0,
-          KILL,
-          Stage.ENDED,
-          0,
-          KILL);
+  private Optional<Sequel> second = Optional.empty();
 
   /** A run in which nothing went wrong, until a test changes it. */
   private static final class Draft {
@@ -46,12 +39,15 @@ final class ComparisonVerdictTest {
     List<MasterChange> failovers = List.of();
     List<Outage> outages = List.of();
     boolean erased;
-    boolean isBlocked;
+    long splitMillis;
+    boolean votedTwice;
+    boolean couldAcceptWrites;
+    boolean isUnited = true;
     Ending ending = Ending.WRITABLE;
 
     ScenarioResult result() {
       return new ScenarioResult(
-          course, writes, keys, failovers, outages, erased, isBlocked, ending);
+          course, writes, keys, failovers, outages, erased, splitMillis, votedTwice, couldAcceptWrites, ending, isUnited);
     }
   }
 
@@ -59,7 +55,9 @@ final class ComparisonVerdictTest {
   private final Draft reference = new Draft();
 
   private ComparisonVerdict verdict() {
-    return new ComparisonVerdict(SCENARIO, product.result(), reference.result());
+    var topology = new Topology(ServerBinary.REDIS, 3, Persistence.AOF, false, false, true);
+    var scenario = new ComparedScenario(1, topology, Workload.STEADY_WRITES, 0, KILL, second);
+    return new ComparisonVerdict(scenario, product.result(), reference.result());
   }
 
   private void assertWorse(String kind) {
@@ -117,11 +115,47 @@ final class ComparisonVerdictTest {
 
   @Test
   void fewerKeysAreWorseAndMoreAreBetter() {
-    product.keys = 49;
+    reference.keys = 51;
     assertWorse("keys");
 
     reference.keys = 0;
     assertThat(verdict().grade()).isEqualTo(Grade.BETTER);
+
+    product.keys = 0;
+    assertWorse("keys");
+  }
+
+  @Test
+  void afterTwoIncidentsDataAreOnlyReportedButTheGroupMustStillEndWithOneMaster() {
+    second = Optional.of(new Sequel(Stage.ENDED, 0, KILL));
+    product.keys = 0;
+    product.erased = true;
+    assertThat(verdict().grade()).isEqualTo(Grade.TOLERATED);
+    assertThat(verdict().tolerated).hasSize(2);
+
+    product.isUnited = false;
+    reference.isUnited = false;
+    assertWorse("split");
+  }
+
+  @Test
+  void aSecondMasterMayNotStayMuchLongerThanUnderRedisSentinel() {
+    reference.splitMillis = 15_000;
+    product.splitMillis = 25_000;
+    assertThat(verdict().grade()).isEqualTo(Grade.SAME);
+
+    product.splitMillis = 40_000;
+    assertWorse("masters");
+  }
+
+  @Test
+  void aSupervisorVotesOncePerEpochUntilItGetsANewId() {
+    String first = "Sentinel ID is a\n+vote-for-leader x 1\n+vote-for-leader y 2\n";
+    String again = "Sentinel ID is %s\n+vote-for-leader y 1\n";
+    assertThat(ComparedSupervisor.hasVotedTwice(first + again.formatted("b"))).isFalse();
+
+    product.votedTwice = ComparedSupervisor.hasVotedTwice(first + again.formatted("a"));
+    assertWorse("vote");
   }
 
   @Test
@@ -165,11 +199,11 @@ final class ComparisonVerdictTest {
   }
 
   @Test
-  void stayingDownIsWorseUnlessOnlyASparedNodeCouldHelp() {
+  void stayingDownIsWorseUnlessRedisSentinelErasedAServerToGetOn() {
     product.ending = Ending.WRITABLE_ON_REQUEST;
     assertWorse("outage");
 
-    product.isBlocked = true;
+    reference.erased = true;
     assertIntended(IntendedDifference.NODE_LEFT_ALONE);
   }
 
@@ -178,6 +212,12 @@ final class ComparisonVerdictTest {
     reference.ending = Ending.WRITABLE_ON_REQUEST;
     product.ending = Ending.UNWRITABLE;
 
+    assertWorse("override");
+
+    reference.ending = Ending.UNWRITABLE;
+    assertThat(verdict().grade()).isEqualTo(Grade.SAME);
+
+    product.couldAcceptWrites = true;
     assertWorse("override");
   }
 
@@ -192,7 +232,7 @@ final class ComparisonVerdictTest {
 
   @Test
   void runsThatDivergeAreIncomparableUnlessAnOutageCausedIt() {
-    product.keys = 0;
+    reference.keys = 100;
     product.course = List.of("stage missed");
     assertThat(verdict().grade()).isEqualTo(Grade.INCOMPARABLE);
 

@@ -1,6 +1,7 @@
 package io.sentinelha.it.checker.compare;
 
 import io.sentinelha.it.checker.compare.Incident.Kind;
+import io.sentinelha.it.checker.compare.Incident.Length;
 import io.sentinelha.it.checker.compare.ScenarioResult.MasterChange;
 import io.sentinelha.it.checker.compare.ScenarioResult.MasterState;
 import io.sentinelha.it.checker.compare.ScenarioResult.Outage;
@@ -28,6 +29,7 @@ final class GroupObserver {
   private String state = "";
   private long polledMillis;
   private long changedMillis;
+  private long splitMillis;
 
   GroupObserver(ComparedGroup group, ScenarioClock clock) {
     this.group = group;
@@ -47,6 +49,9 @@ final class GroupObserver {
     }
     String reply = group.probe(master.server);
     recordOutage(reply, now - polledMillis);
+    if (masters() > 1) {
+      splitMillis += now - polledMillis;
+    }
     polledMillis = now;
     String seen =
         "%s is named and %s; %s"
@@ -118,6 +123,22 @@ final class GroupObserver {
     return List.copyOf(outages);
   }
 
+  /** How long several servers were masters. */
+  long splitMillis() {
+    return splitMillis;
+  }
+
+  private long masters() {
+    return servers.stream().filter(ServerObserver::isMaster).count();
+  }
+
+  /** Whether all supervisors name the same server, and no other one is a master. */
+  boolean isUnited() {
+    return masters() == (master.isMaster() ? 1 : 0)
+        && group.processes.supervisors().stream()
+            .allMatch(supervisor -> group.portNamedBy(supervisor.port) == master.server.port);
+  }
+
   long unchangedMillis() {
     return clock.millis() - changedMillis;
   }
@@ -141,27 +162,22 @@ final class GroupObserver {
     boolean isImport = group.scenario.has(incident -> incident.kind() == Kind.REPLICAOF_OUTSIDE);
     boolean isCopyLeft = servers.stream().anyMatch(s -> s.server.isRunning() && s.hasInitialKeys);
     return (wasCopyRedirected && !isCopyLeft && !isImport)
+        || servers.stream().anyMatch(s -> s.wasTakenFromOutside)
         || group.servers.stream().anyMatch(s -> s.isReplaced && !hasOutsideKeys(s));
   }
 
-  /** Whether too few servers run for writes, apart from those that must be left alone. */
-  boolean isBlockedBySparedNode() {
-    Optional<ServerObserver> running = Optional.of(master).filter(m -> m.server.isRunning());
-    boolean isMasterWithoutKeys = running.filter(m -> !m.hasInitialKeys).isPresent();
-    boolean isImport = running.filter(m -> hasOutsideKeys(m.server)).isPresent();
-    List<ComparedServer> spared =
-        servers.stream()
-            .filter(other -> !other.equals(master) && !isImport)
-            .filter(
-                other ->
-                    hasOutsideKeys(other.server)
-                        || (isMasterWithoutKeys
-                            && other.server.isRunning()
-                            && other.hasInitialKeys))
-            .map(other -> other.server)
-            .toList();
-    long usable = group.servers.stream().filter(s -> s.isRunning() && !spared.contains(s)).count();
-    return !spared.isEmpty() && usable < (group.scenario.topology().isGuarded() ? 2 : 1);
+  /** Whether enough healthy servers are left for writes, and the supervisors can know them. */
+  boolean couldAcceptWrites() {
+    ComparedScenario scenario = group.scenario;
+    boolean isGuarded = scenario.topology().isGuarded();
+    boolean isLinkBroken =
+        scenario.has(i -> i.kind() == Kind.BROKEN_LINK && i.length() == Length.PERMANENT);
+    boolean isEntryLost =
+        scenario.has(i -> i.kind() == Kind.REDEPLOY)
+            && !servers.stream().allMatch(ServerObserver::isHealthy);
+    return servers.stream().filter(ServerObserver::isHealthy).count() >= (isGuarded ? 2 : 1)
+        && !(isGuarded && isLinkBroken)
+        && !isEntryLost;
   }
 
   private boolean hasOutsideKeys(ComparedServer server) {

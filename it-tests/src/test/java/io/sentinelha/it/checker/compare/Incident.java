@@ -1,7 +1,16 @@
 package io.sentinelha.it.checker.compare;
 
-/** A fault or an operator's command. Its target is a role, because the two runs can diverge. */
-record Incident(Kind kind, Target target, Length length) {
+/**
+ * A fault, an operator's command or a routine. Its target is a role, because the two runs can
+ * diverge.
+ *
+ * @param answerMillis how long after its end an operator sends SENTINEL FAILOVER; 0 for never
+ */
+record Incident(Kind kind, Target target, Length length, int answerMillis) {
+
+  Incident(Kind kind, Target target, Length length) {
+    this(kind, target, length, 0);
+  }
 
   enum Kind {
     KILL,
@@ -15,7 +24,7 @@ record Incident(Kind kind, Target target, Length length) {
     FAILED_SAVE,
     /** The master refuses to feed its replicas, or one replica cannot log in. */
     BROKEN_LINK,
-    /** The server dies, and an unrelated master gets its address. */
+    /** The server dies, and an unrelated master with a replica of its own gets its address. */
     ADDRESS_REUSED,
     /** SIGTERM for all servers. The length is the master's; the replicas return at once. */
     RESTART_SERVERS,
@@ -30,7 +39,24 @@ record Incident(Kind kind, Target target, Length length) {
     /** REPLICAOF NO ONE on a replica, and REPLICAOF that replica on the other servers. */
     MANUAL_SWITCH,
     /** The server's own FAILOVER command. */
-    FAILOVER;
+    FAILOVER,
+    /** All supervisors start from their first files, which name the target as the master. */
+    REDEPLOY,
+    /** A replica restarts without its replicaof line, and clients write to it. */
+    RETURN_AS_MASTER,
+    /** SENTINEL RESET on all supervisors. */
+    RESET,
+    /** One supervisor starts from a file that names the master by its second address. */
+    SECOND_ADDRESS,
+    /** CLIENT PAUSE, SENTINEL FAILOVER, and SIGTERM when another master is named. */
+    STOP_HOOK;
+
+    boolean isRoutine() {
+      return switch (this) {
+        case REDEPLOY, RETURN_AS_MASTER, RESET, SECOND_ADDRESS, STOP_HOOK -> true;
+        default -> false;
+      };
+    }
 
     boolean isRoleCommand() {
       return switch (this) {
@@ -77,9 +103,10 @@ record Incident(Kind kind, Target target, Length length) {
 
   @Override
   public String toString() {
-    boolean isInstant = kind.isRoleCommand() && kind != Kind.REPLICAOF_OUTSIDE;
+    boolean isInstant = kind == Kind.RESET || (kind.isRoleCommand() && kind != Kind.REPLICAOF_OUTSIDE);
     return ComparedScenario.label(kind)
         + (target == Target.GROUP ? "" : " " + ComparedScenario.label(target))
-        + (isInstant ? "" : " (" + ComparedScenario.label(length) + ")");
+        + (isInstant ? "" : " (" + ComparedScenario.label(length) + ")")
+        + (answerMillis == 0 ? "" : ", answered after " + answerMillis + " ms");
   }
 }

@@ -1,5 +1,6 @@
 package io.sentinelha.it.checker.compare;
 
+import static io.sentinelha.it.checker.compare.ComparedGroup.HOST;
 import static io.sentinelha.it.checker.compare.ComparedScenario.BRIEF_MILLIS;
 
 import io.sentinelha.it.checker.compare.Incident.Kind;
@@ -19,11 +20,10 @@ import java.util.Set;
 /** Applies incidents to a group, and schedules their ends. */
 final class IncidentInjector {
 
-  private static final String HOST = "127.0.0.1";
-
   private final ComparedGroup group;
   private final PortClients clients;
   private final ScenarioClock clock;
+  private final RoutineInjector routines;
   private final Set<ComparedServer> hit = new HashSet<>();
 
   /** Counts each server's stops, so that a later incident cancels an earlier one's restart. */
@@ -38,6 +38,7 @@ final class IncidentInjector {
     this.group = group;
     this.clients = group.clients;
     this.clock = clock;
+    this.routines = new RoutineInjector(group, clock);
   }
 
   boolean hasAnyEnded() {
@@ -59,6 +60,9 @@ final class IncidentInjector {
     ComparedServer target = found.get();
     clock.log(incident + (incident.target() == Target.GROUP ? "" : ": " + target));
     hit.add(target);
+    if (incident.kind().isRoutine()) {
+      return runRoutine(incident, target);
+    }
     return incident.kind().isRoleCommand()
         ? sendRoleCommand(incident, target, master)
         : injectFault(incident, target);
@@ -102,6 +106,49 @@ final class IncidentInjector {
     return true;
   }
 
+  private boolean runRoutine(Incident incident, ComparedServer target)
+      throws IOException, InterruptedException {
+    switch (incident.kind()) {
+      case REDEPLOY -> {
+        routines.redeploy(target);
+        atEnd(incident, this::startSupervisors);
+      }
+      case SECOND_ADDRESS -> {
+        routines.redeployUnderAlias(target);
+        atEnd(incident, this::startSupervisors);
+      }
+      case RETURN_AS_MASTER -> {
+        target.stop();
+        target.forgetMaster();
+        Step recovery = recovery(target);
+        atEnd(
+            incident,
+            () -> {
+              recovery.run();
+              routines.writeWhileMaster(target);
+            });
+      }
+      case STOP_HOOK -> {
+        if (!target.isRunning()) {
+          return false;
+        }
+        routines.runStopHook(target, () -> takeDown(incident, target, target::stop));
+      }
+      case RESET -> {
+        answer(incident);
+        return routines.reset();
+      }
+      default -> throw new IllegalArgumentException(incident + " is not a routine");
+    }
+    return true;
+  }
+
+  private void answer(Incident incident) {
+    if (incident.answerMillis() > 0) {
+      clock.after(incident.answerMillis(), routines::requestFailover);
+    }
+  }
+
   private void takeDown(Incident incident, ComparedServer target, Step stop)
       throws IOException, InterruptedException {
     stop.run();
@@ -125,6 +172,7 @@ final class IncidentInjector {
             clock.log("end of " + incident);
             step.run();
             hasAnyEnded = true;
+            answer(incident);
           });
     }
   }
@@ -199,7 +247,7 @@ final class IncidentInjector {
 
   /** The unrelated server has its keys before the supervisors can reach it. */
   private void reuseAddress(ComparedServer target) throws IOException {
-    int outsider = group.startOutsider();
+    int outsider = group.startOutsideGroup();
     target.kill();
     target.isReplaced = true;
     clients.require(outsider, "CONFIG", "SET", "port", "" + target.port);

@@ -12,7 +12,7 @@ enum IntendedDifference {
   PROTECTIVE_WAIT,
   /** A master that restarted without its data is replaced by a replica that has it. */
   EMPTIED_MASTER_REPLACED,
-  /** A node with unrelated data, or with the only copy, is left alone. */
+  /** A server that belongs elsewhere, or has the data that an emptied master lacks, is kept. */
   NODE_LEFT_ALONE,
   /** The replica with the most data beats one with a better priority. */
   DATA_BEATS_PRIORITY,

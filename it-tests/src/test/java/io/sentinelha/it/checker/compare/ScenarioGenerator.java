@@ -9,6 +9,7 @@ import static io.sentinelha.it.checker.compare.Incident.Target.MASTER;
 import static io.sentinelha.it.checker.compare.Incident.Target.REPLICA;
 
 import io.sentinelha.it.checker.compare.ComparedScenario.Persistence;
+import io.sentinelha.it.checker.compare.ComparedScenario.Sequel;
 import io.sentinelha.it.checker.compare.ComparedScenario.Stage;
 import io.sentinelha.it.checker.compare.ComparedScenario.Topology;
 import io.sentinelha.it.checker.compare.ComparedScenario.Workload;
@@ -19,6 +20,7 @@ import io.sentinelha.testkit.ServerBinary;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 
 /** Draws a scenario from a seed. A choice that is listed twice is twice as likely. */
@@ -43,24 +45,29 @@ final class ScenarioGenerator {
             servers == 3 && random.nextInt(3) == 0);
   }
 
-  static ComparedScenario draw(long seed) {
-    return new ScenarioGenerator(seed).scenario(seed);
+  /** Draws a scenario with one or two incidents. */
+  static ComparedScenario draw(long seed, int incidents) {
+    return new ScenarioGenerator(seed).scenario(seed, incidents);
   }
 
-  private ComparedScenario scenario(long seed) {
+  private ComparedScenario scenario(long seed, int incidents) {
     Workload workload = pick(Workload.values());
+    int firstDelay = pick(2_000, 2_000, NOTICED_MILLIS);
+    if (incidents == 1) {
+      return new ComparedScenario(
+          seed, topology, workload, firstDelay, incident(), Optional.empty());
+    }
     Incident first = random.nextInt(6) == 0 ? causeOfFullSync() : incident();
     Stage stage = stageOf(first);
     Incident second;
     do {
       second = stage == Stage.FULL_SYNC && random.nextInt(3) > 0 ? lossOfMaster() : incident();
       if (stage == Stage.SWITCHED && second.target() == REPLICA && random.nextBoolean()) {
-        second = new Incident(second.kind(), FORMER_MASTER, second.length());
+        second = new Incident(second.kind(), FORMER_MASTER, second.length(), second.answerMillis());
       }
     } while (!canFollow(first, stage, second) || lacksReplica(first, stage, second));
-    int firstDelay = pick(2_000, 2_000, NOTICED_MILLIS);
-    return new ComparedScenario(
-        seed, topology, workload, firstDelay, first, stage, delay(first, stage), second);
+    Sequel sequel = new Sequel(stage, delay(first, stage), second);
+    return new ComparedScenario(seed, topology, workload, firstDelay, first, Optional.of(sequel));
   }
 
   private Incident incident() {
@@ -71,7 +78,8 @@ final class ScenarioGenerator {
     if (kind == Kind.FAILED_SAVE && topology.persistence() == Persistence.NO_PERSISTENCE) {
       return incident();
     }
-    return new Incident(kind, target(kind), length(kind));
+    int answer = kind.isRoutine() ? pick(0, 0, 2_000, NOTICED_MILLIS) : 0;
+    return new Incident(kind, target(kind), length(kind), answer);
   }
 
   /** A group is most vulnerable during a full sync, which the other draws would seldom reach. */
@@ -87,9 +95,12 @@ final class ScenarioGenerator {
 
   private Target target(Kind kind) {
     return switch (kind) {
-      case RESTART_SUPERVISORS, MANUAL_SWITCH -> GROUP;
+      case RESTART_SUPERVISORS, MANUAL_SWITCH, RESET -> GROUP;
+      case SECOND_ADDRESS, STOP_HOOK -> MASTER;
+      // After a failover, the first files name a replica.
+      case REDEPLOY -> pick(MASTER, REPLICA, REPLICA);
       case SLOW_FULL_SYNC, FAILED_SAVE, RESTART_SERVERS, RESTART_EVERYTHING, FAILOVER -> MASTER;
-      case ADDRESS_REUSED, REPLICAOF_NO_ONE -> REPLICA;
+      case ADDRESS_REUSED, REPLICAOF_NO_ONE, RETURN_AS_MASTER -> REPLICA;
       case REPLICAOF_PEER -> topology.servers() == 2 ? MASTER : pick(MASTER, REPLICA, REPLICA);
       default -> pick(MASTER, MASTER, MASTER, REPLICA);
     };
@@ -99,7 +110,8 @@ final class ScenarioGenerator {
     return switch (kind) {
       case KILL -> pick(BRIEF, LONG, PERMANENT, PERMANENT);
       case HANG -> pick(BRIEF, LONG, LONG, PERMANENT);
-      case CLEAN_RESTART, LOST_DISK, RESTART_SUPERVISORS -> pick(BRIEF, BRIEF, LONG);
+      case CLEAN_RESTART, LOST_DISK, RESTART_SUPERVISORS, STOP_HOOK -> pick(BRIEF, BRIEF, LONG);
+      case REDEPLOY, RETURN_AS_MASTER, SECOND_ADDRESS -> BRIEF;
       case RESTART_SERVERS, RESTART_EVERYTHING -> pick(Length.values());
       case SLOW_FULL_SYNC -> LONG;
       case FAILED_SAVE, BROKEN_LINK -> pick(LONG, PERMANENT);
@@ -163,7 +175,7 @@ final class ScenarioGenerator {
             || (first.kind().silencesTarget() && (stage == Stage.SWITCHED || stage == Stage.BEGUN));
     boolean needsReplica =
         switch (second.kind()) {
-          case SLOW_FULL_SYNC, BROKEN_LINK, REPLICAOF_PEER, FAILOVER -> true;
+          case SLOW_FULL_SYNC, BROKEN_LINK, REPLICAOF_PEER, FAILOVER, STOP_HOOK -> true;
           case MANUAL_SWITCH -> stage != Stage.BEGUN || first.target() == REPLICA;
           default ->
               second.target() == REPLICA && (stage != Stage.BEGUN || first.target() == REPLICA);

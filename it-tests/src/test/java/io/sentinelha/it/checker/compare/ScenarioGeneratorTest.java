@@ -17,7 +17,23 @@ import org.junit.jupiter.api.Test;
 final class ScenarioGeneratorTest {
 
   private static List<ComparedScenario> draw(int count) {
-    return LongStream.rangeClosed(1, count).mapToObj(ScenarioGenerator::draw).toList();
+    return LongStream.rangeClosed(1, count).mapToObj(s -> ScenarioGenerator.draw(s, 2)).toList();
+  }
+
+  private static Stage stage(ComparedScenario scenario) {
+    return scenario.second().orElseThrow().stage();
+  }
+
+  @Test
+  void singleIncidentsIncludeEveryKindAndAnswersToRoutines() {
+    List<Incident> all =
+        LongStream.rangeClosed(1, 200)
+            .mapToObj(seed -> ScenarioGenerator.draw(seed, 1))
+            .flatMap(scenario -> scenario.incidents().stream())
+            .toList();
+
+    assertThat(all).hasSize(200).extracting(Incident::kind).contains(Kind.values());
+    assertThat(all).anyMatch(incident -> incident.answerMillis() > 0);
   }
 
   @Test
@@ -34,9 +50,9 @@ final class ScenarioGeneratorTest {
     assertThat(all).extracting(s -> s.topology().persistence()).contains(Persistence.values());
     assertThat(all).extracting(s -> s.topology().isGuarded()).contains(true, false);
     assertThat(all).extracting(ComparedScenario::workload).contains(Workload.values());
-    assertThat(all).extracting(ComparedScenario::stage).contains(Stage.values());
+    assertThat(all).extracting(ScenarioGeneratorTest::stage).contains(Stage.values());
     assertThat(all).extracting(s -> s.first().kind()).contains(Kind.values());
-    assertThat(all).extracting(s -> s.second().kind()).contains(Kind.values());
+    assertThat(all).extracting(s -> s.incidents().get(1).kind()).contains(Kind.values());
   }
 
   @Test
@@ -44,20 +60,20 @@ final class ScenarioGeneratorTest {
     List<ComparedScenario> all = draw(5_000);
 
     assertThat(all)
-        .filteredOn(s -> s.stage() == Stage.ENDED)
+        .filteredOn(s -> stage(s) == Stage.ENDED)
         .noneMatch(s -> s.first().length() == Length.PERMANENT);
     assertThat(all)
-        .filteredOn(s -> s.stage() == Stage.SWITCHED)
+        .filteredOn(s -> stage(s) == Stage.SWITCHED)
         .allMatch(s -> s.first().causesFailover());
     assertThat(all)
-        .filteredOn(s -> s.stage() == Stage.FULL_SYNC)
+        .filteredOn(s -> stage(s) == Stage.FULL_SYNC)
         .allMatch(s -> s.topology().delaysSync() || s.first().kind() == Kind.SLOW_FULL_SYNC);
   }
 
   @Test
   void noIncidentEndsCloseToDownAfter() {
     for (ComparedScenario scenario : draw(5_000)) {
-      for (Incident incident : List.of(scenario.first(), scenario.second())) {
+      for (Incident incident : scenario.incidents()) {
         assertThat(Math.abs(scenario.millis(incident) - scenario.downAfterMillis()))
             .as("%s", scenario)
             .isGreaterThan(2_000);

@@ -52,8 +52,11 @@ record ScenarioJudge(Path launcher, ComparedScenario scenario, Path directory) {
         verdict.grade().name(),
         !verdict.violations.isEmpty(),
         figures(product) + " | redis-sentinel: " + figures(reference),
-        Stream.concat(
-                verdict.violations.stream(), verdict.intended.stream().map(ComparedScenario::label))
+        Stream.of(
+                verdict.violations.stream(),
+                verdict.tolerated.stream().map(finding -> "tolerated " + finding),
+                verdict.intended.stream().map(ComparedScenario::label))
+            .flatMap(remarks -> remarks)
             .toList());
   }
 
@@ -79,11 +82,12 @@ record ScenarioJudge(Path launcher, ComparedScenario scenario, Path directory) {
   private static String figures(ScenarioResult result) {
     return String.format(
         Locale.ROOT,
-        "lost %d, keys %d, failovers %d, outage %.1f s%s%s",
+        "lost %d, keys %d, failovers %d, outage %.1f s, split %.1f s%s%s",
         result.lost(),
         result.keys(),
         result.failovers().size(),
         result.outageMillis() / 1_000.0,
+        result.splitMillis() / 1_000.0,
         result.ending() == Ending.WRITABLE ? "" : ", " + ComparedScenario.label(result.ending()),
         result.course().isEmpty() ? "" : " " + result.course());
   }

@@ -7,10 +7,13 @@ import java.util.List;
  *
  * @param course which stages were reached and which incidents could be applied; two runs are
  *     comparable only if it is equal
- * @param writes before the first incident, between the two, and after the second
+ * @param writes before the first incident, and after each incident
  * @param keys the initial and imported keys that the group has at the end
  * @param erased whether a supervisor's REPLICAOF erased an unrelated server or the only copy
- * @param isBlockedBySparedNode whether writes could resume only by erasing or promoting such a node
+ * @param splitMillis how long several servers were masters
+ * @param votedTwice whether a supervisor voted for two leaders in one epoch
+ * @param couldAcceptWrites whether enough healthy servers were left at the end
+ * @param isUnited whether all supervisors named one server at the end, and no other was a master
  */
 record ScenarioResult(
     List<String> course,
@@ -19,8 +22,11 @@ record ScenarioResult(
     List<MasterChange> failovers,
     List<Outage> outages,
     boolean erased,
-    boolean isBlockedBySparedNode,
-    Ending ending) {
+    long splitMillis,
+    boolean votedTwice,
+    boolean couldAcceptWrites,
+    Ending ending,
+    boolean isUnited) {
 
   /**
    * Acknowledged writes of one phase.
@@ -38,7 +44,7 @@ record ScenarioResult(
     DOWN,
     RESTARTED_WITHOUT_DATA,
     REFUSING_WITHOUT_REPLICAS,
-    /** An operator had made it a replica of a server of the group. */
+    /** An operator had asked for another server of the group to take its place. */
     DEMOTED,
     ANSWERING
   }

@@ -121,18 +121,38 @@ final class ScenarioRun {
         List.copyOf(observer.failovers),
         observer.outages(),
         observer.hasErased(),
-        observer.isBlockedBySparedNode(),
-        ending());
+        observer.splitMillis(),
+        hasVotedTwice(),
+        observer.couldAcceptWrites(),
+        ending(),
+        endsUnited());
+  }
+
+  private boolean hasVotedTwice() throws IOException {
+    for (ComparedSupervisor supervisor : group.supervisors) {
+      if (ComparedSupervisor.hasVotedTwice(supervisor.process().output())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private boolean endsUnited() throws IOException, InterruptedException {
+    observer.poll();
+    return observer.isWritable() && observe(CORRECTION_MILLIS, observer::isUnited);
   }
 
   private void play(int limitMillis) throws IOException, InterruptedException {
     observe(scenario.firstDelayMillis(), () -> false);
     inject(scenario.first());
-    if (!observe(STAGE_MILLIS, this::isAtStage)) {
-      course.add(observer.isWritable() ? "stage missed" : STAGE_MISSED_IN_OUTAGE);
+    if (scenario.second().isPresent()) {
+      ComparedScenario.Sequel second = scenario.second().get();
+      if (!observe(STAGE_MILLIS, () -> isAt(second.stage()))) {
+        course.add(observer.isWritable() ? "stage missed" : STAGE_MISSED_IN_OUTAGE);
+      }
+      observe(second.delayMillis(), () -> false);
+      inject(second.incident());
     }
-    observe(scenario.secondDelayMillis(), () -> false);
-    inject(scenario.second());
     observe(Integer.MAX_VALUE, () -> isSettled() || clock.idleMillis() > limitMillis);
   }
 
@@ -149,8 +169,8 @@ final class ScenarioRun {
     observer.poll();
   }
 
-  private boolean isAtStage() {
-    return switch (scenario.stage()) {
+  private boolean isAt(ComparedScenario.Stage stage) {
+    return switch (stage) {
       case BEGUN -> true;
       case SWITCHED -> !observer.failovers.isEmpty();
       case FULL_SYNC -> observer.isInFullSync();

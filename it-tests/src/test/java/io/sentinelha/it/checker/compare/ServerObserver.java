@@ -24,6 +24,9 @@ final class ServerObserver {
   /** When its present process started without its data, by System.nanoTime. */
   Optional<Long> emptiedNanos = Optional.empty();
 
+  /** Whether a supervisor attached it to the group while it replicated from an outside server. */
+  boolean wasTakenFromOutside;
+
   private final ComparedGroup group;
   private Map<String, String> info = Map.of();
   private long pid;
@@ -47,17 +50,18 @@ final class ServerObserver {
       downMillis = now;
     }
     isRedirected = false;
+    boolean wasImporting = imports();
     info =
         server.isRunning()
             ? RespClient.info(
                 group.clients.call(server.port, "INFO", "replication", "commandstats"))
             : Map.of();
     if (!info.isEmpty()) {
-      record(now);
+      record(now, wasImporting);
     }
   }
 
-  private void record(long now) {
+  private void record(long now, boolean wasImporting) {
     if (pid != server.process.pid()) {
       pid = server.process.pid();
       supervisorCommands = 0;
@@ -67,6 +71,7 @@ final class ServerObserver {
     int commands = calls("slaveof") + calls("replicaof") - server.operatorCommands;
     int keys = GroupKeys.INITIAL.countOn(group.clients, server.port);
     isRedirected = commands > supervisorCommands && (hasInitialKeys || keys > 0);
+    wasTakenFromOutside |= commands > supervisorCommands && wasImporting && upstream().isPresent();
     supervisorCommands = commands;
     hasInitialKeys = keys < 0 ? hasInitialKeys : keys > 0;
     if ("0".equals(info.get("min_slaves_good_slaves")) && isMaster()) {
@@ -86,6 +91,13 @@ final class ServerObserver {
 
   boolean isMaster() {
     return "master".equals(info.get("role"));
+  }
+
+  /** Whether it has the group's data, and answers. */
+  boolean isHealthy() {
+    return hasInitialKeys
+        && server.isRunning()
+        && group.clients.text(server.port, "PING").equals("PONG");
   }
 
   /** The server of the group from which it replicates. */

@@ -1,0 +1,94 @@
+package io.sentinelha.it.checker.compare;
+
+import static io.sentinelha.group.LocalGroup.NAME;
+
+import io.sentinelha.group.ServerProcess;
+import io.sentinelha.it.checker.compare.ScenarioClock.Step;
+import java.io.IOException;
+
+/** Does what deployment tools, hooks and operators routinely do to a group. */
+final class RoutineInjector {
+
+  private static final int POLL_MILLIS = 250;
+
+  /** As in the hooks of the Bitnami and CloudPirates charts. */
+  private static final String HOOK_PAUSE_MILLIS = "22000";
+
+  private static final int HOOK_POLLS = 20_000 / POLL_MILLIS;
+  private static final int STRAY_WRITES = 30_000 / POLL_MILLIS;
+
+  private final ComparedGroup group;
+  private final PortClients clients;
+  private final ScenarioClock clock;
+
+  RoutineInjector(ComparedGroup group, ScenarioClock clock) {
+    this.group = group;
+    this.clients = group.clients;
+    this.clock = clock;
+  }
+
+  /** Stops all supervisors, and gives them files that name this server as the master. */
+  void redeploy(ComparedServer named) throws IOException {
+    for (ComparedSupervisor supervisor : group.supervisors) {
+      supervisor.resetFiles(ComparedGroup.HOST, named.port);
+    }
+  }
+
+  /** Stops one supervisor, and gives it a file with the master's second address. */
+  void redeployUnderAlias(ComparedServer master) throws IOException {
+    group.supervisors.get(0).resetFiles(ComparedGroup.ALIAS, master.port);
+  }
+
+  boolean reset() {
+    boolean isAccepted = true;
+    for (ServerProcess supervisor : group.processes.supervisors()) {
+      isAccepted &= clients.text(supervisor.port, "SENTINEL", "RESET", "*").equals("1");
+    }
+    return isAccepted;
+  }
+
+  void requestFailover() {
+    var master = group.namedMaster();
+    String reply = clients.text(firstSupervisor(), "SENTINEL", "FAILOVER", NAME);
+    clock.log("SENTINEL FAILOVER: " + reply);
+    master.ifPresent(server -> server.isDemotedByOperator |= reply.startsWith("OK"));
+  }
+
+  /** Pauses the master, requests a failover, and stops it once another one is named. */
+  void runStopHook(ComparedServer master, Step stop) {
+    clients.call(master.port, "CLIENT", "PAUSE", HOOK_PAUSE_MILLIS, "WRITE");
+    requestFailover();
+    stopWhenReplaced(master, stop, HOOK_POLLS);
+  }
+
+  private void stopWhenReplaced(ComparedServer master, Step stop, int polls) {
+    clock.after(
+        POLL_MILLIS,
+        () -> {
+          if (polls == 0 || group.portNamedBy(firstSupervisor()) != master.port) {
+            stop.run();
+          } else {
+            stopWhenReplaced(master, stop, polls - 1);
+          }
+        });
+  }
+
+  /** Writes to a server while it accepts writes, as clients behind a balancer's role check do. */
+  void writeWhileMaster(ComparedServer server) {
+    writeWhileMaster(server, STRAY_WRITES);
+  }
+
+  private void writeWhileMaster(ComparedServer server, int left) {
+    if (left == 0 || !server.isRunning() || group.namedMaster().filter(server::equals).isPresent()) {
+      return;
+    }
+    clients.call(server.port, POLL_MILLIS, "SET", "stray" + left, "1");
+    if (!group.isReplica(server)) {
+      clock.after(POLL_MILLIS, () -> writeWhileMaster(server, left - 1));
+    }
+  }
+
+  private int firstSupervisor() {
+    return group.processes.supervisors().get(0).port;
+  }
+}
