@@ -18,21 +18,31 @@ import org.junit.jupiter.api.io.TempDir;
 @SharesCores
 final class MountedFileTest {
 
+  private static List<String> inContainer(String arguments) {
+    String start = "mount --bind host.conf sentinel.conf && exec \"$0\" sentinel.conf " + arguments;
+    return List.of("unshare", "--mount", "sh", "-c", start, Product.launcher());
+  }
+
   @Test
-  void theFileIsOverwrittenInPlaceAndReadAfterARestart(@TempDir Path directory) throws Exception {
-    int port = Ports.free(1).get(0);
+  void aFileWithStateIsOverwrittenInPlaceByOneSupervisor(@TempDir Path directory) throws Exception {
+    List<Integer> ports = Ports.free(2);
+    int port = ports.get(0);
     Path outside =
         Files.writeString(
             directory.resolve("host.conf"),
-            "bind 127.0.0.1\nport " + port + "\nsentinel monitor m 127.0.0.1 1 2\n");
+            "bind 127.0.0.1\nport " + port + "\nsentinel monitor m 127.0.0.1 1 2\nsentinel myid " + "a".repeat(40) + "\n");
     Files.createFile(directory.resolve("sentinel.conf"));
-    String start = "mount --bind host.conf sentinel.conf && exec \"$0\" sentinel.conf";
-    List<String> command = List.of("unshare", "--mount", "sh", "-c", start, Product.launcher());
 
-    try (ServerProcess supervisor = ServerProcess.start(command, directory, "supervisor", port)) {
+    try (ServerProcess supervisor = ServerProcess.start(inContainer(""), directory, "supervisor", port)) {
       Await.ready(port);
       Query.ok(port, "SENTINEL", "SET", "m", "auth-pass", "long".repeat(100));
       Query.ok(port, "SENTINEL", "SET", "m", "auth-pass", "short");
+      int other = ports.get(1);
+      try (ServerProcess second =
+          ServerProcess.start(inContainer("--port " + other), directory, "second", other)) {
+        Await.until("the second supervisor exits", 60_000, () -> !second.isAlive());
+        assertThat(second.output()).contains("is in use by another supervisor");
+      }
       supervisor.kill();
       assertThat(outside).content().contains("auth-pass m short").doesNotContain("long");
 

@@ -43,6 +43,13 @@ public final class BackgroundWriter implements AutoCloseable {
     }
   }
 
+  /** Requests a write, and ends the delay of one that is waiting. */
+  public synchronized void requestNow() {
+    request(0);
+    dueNanos = System.nanoTime();
+    notifyAll();
+  }
+
   private synchronized boolean awaitRequest() {
     try {
       while (!isRequested && !isClosed) {

@@ -1,6 +1,7 @@
 package io.sentinelha.core.config;
 
 import io.sentinelha.core.config.SaveResult.Failed;
+import io.sentinelha.core.config.StateLines.Slot;
 import io.sentinelha.core.config.directives.Directive;
 import io.sentinelha.core.config.directives.Directives;
 import io.sentinelha.core.engine.DurableState;
@@ -15,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -32,9 +34,8 @@ import org.slf4j.LoggerFactory;
  * Loads and saves the configuration file of a running supervisor, and the state file next to it.
  * Not thread-safe.
  *
- * <p>A save re-reads the main file and rewrites it in place, so the operator's edits survive,
- * except in lines that hold the supervisor's state (as in Redis). A deleted file is recreated.
- * Lines that would fail at the next start are commented out with {@code # ???}.
+ * <p>A save re-reads the main file and rewrites it in place, and keeps the {@link
+ * OperatorEdits}. A deleted file is recreated. Lines that would fail at the next start are commented out with {@code # ???}.
  *
  * <p>{@code <file>.state.json} exists only while it is needed, and holds:
  *
@@ -52,6 +53,9 @@ public final class ConfigFile {
 
   private static final Logger LOG = LoggerFactory.getLogger(ConfigFile.class);
 
+  /** A predecessor may be about to exit. */
+  private static final Duration LOCK_WAIT = Duration.ofSeconds(2);
+
   private final ConfigInputs sources;
   private final StateWriter disk;
   private final SentinelConfig config;
@@ -65,22 +69,35 @@ public final class ConfigFile {
   private byte[] stateFileContent = new byte[0];
   private boolean leftoversDeleted;
   private boolean isViewUnsaved;
+  private Optional<StateLock> lock = Optional.empty();
+
+  /** What {@link #lines} set, without the state file. */
+  private ConfigSnapshot written;
+
+  /** What the supervisor ran with at the last save. */
+  private ConfigSnapshot running;
+
+  private OperatorEdits edits = OperatorEdits.NONE;
+  private List<List<String>> initialUsers = List.of();
 
   private ConfigFile(ConfigInputs sources, ConfigReader.Loaded loaded, Supplier<String> newId)
       throws IOException, ConfigException {
     this.sources = sources;
     this.disk = new StateWriter(sources.files());
     this.votes = new VoteFile(sources.files(), sources.auxiliaryFile(VoteFile.SUFFIX));
-    SentinelConfig written = SentinelConfig.of(loaded.result(), newId);
+    SentinelConfig read = SentinelConfig.of(loaded.result(), newId);
     try {
-      this.config = written.withState(votes.applyTo(written.state()));
+      this.config = read.withState(votes.applyTo(read.state()));
     } catch (IOException e) {
       throw ConfigException.ofFile(votes.toString(), IoReason.unreadable(e));
     }
-    this.hasRecoveredVotes = !config.state().equals(written.state());
+    this.hasRecoveredVotes = !config.state().equals(read.state());
     this.lines = loaded.lines();
-    this.lastGood = serverLines(lines, sources.expand(lines).statements());
+    ExpandedConfig expansion = sources.expand(lines);
+    this.lastGood = serverLines(lines, expansion.statements());
+    this.written = ConfigSnapshot.of(DirectiveInterpreter.interpret(expansion, Set.of()));
     this.server = new LinkedHashMap<>(loaded.server());
+    this.running = new ConfigSnapshot(config.state(), server);
     this.known = new HashSet<>(loaded.removed());
     config.state().primaries().forEach(master -> known.add(master.name()));
   }
@@ -101,6 +118,9 @@ public final class ConfigFile {
     ConfigInputs sources = ConfigInputs.open(source, files);
     ConfigReader.Loaded loaded = new ConfigReader(sources).read(false);
     try {
+      if (sources.isStateDirectoryImplied()) {
+        ImpliedStateDirectory.create(sources.stateFile().resolveSibling(""));
+      }
       requireWritable(sources);
       logSymbolicLink(sources);
       return new ConfigFile(sources, loaded, newId);
@@ -129,6 +149,36 @@ public final class ConfigFile {
           .addKeyValue("file", sources.file())
           .log("configuration file is a symbolic link; its target will be written");
     }
+  }
+
+  /**
+   * Reserves the state for this supervisor until {@link #unlock}.
+   *
+   * @throws IOException if another supervisor uses it
+   */
+  public void lock() throws IOException {
+    // Each container has its own directory around a mounted file, so only the file is shared.
+    boolean isInPlace = !canUseVoteFile();
+    Path path = isInPlace ? sources.file() : sources.auxiliaryFile(StateLock.SUFFIX);
+    StateLock wanted = new StateLock(path, !isInPlace);
+    if (!wanted.acquire(LOCK_WAIT)) {
+      throw new IOException(
+          writtenFile()
+              + " is in use by another supervisor, and two with one ID could never fail over."
+              + " Stop that one, or give each its own --state-dir or its own copy of the file,"
+              + " without the 'sentinel myid' line");
+    }
+    lock = Optional.of(wanted);
+  }
+
+  public void unlock() {
+    lock.ifPresent(StateLock::release);
+    lock = Optional.empty();
+  }
+
+  /** Notes the users at the start as ACL lists them, to tell later which ones a command changed. */
+  public void startsWithUsers(List<List<String>> users) {
+    initialUsers = List.copyOf(users);
   }
 
   /** The configuration as it was when the file was opened. */
@@ -207,6 +257,8 @@ public final class ConfigFile {
       return new Failed(e);
     } catch (IOException e) {
       return new Failed(Step.READ, Path.of(sources.name()), IoReason.of(e));
+    } finally {
+      lock.ifPresent(StateLock::renew);
     }
   }
 
@@ -226,9 +278,9 @@ public final class ConfigFile {
   public void keepRoom(boolean on) {
     try {
       deleteLeftovers();
-      Path written = writtenFile();
-      int length = Files.exists(written) ? sources.files().read(written).length : 0;
-      disk.reserve(on ? new DiskSpaceReserve(sources.files(), written, length) : null);
+      Path file = writtenFile();
+      int length = Files.exists(file) ? Math.toIntExact(Files.size(file)) : 0;
+      disk.reserve(on ? new DiskSpaceReserve(sources.files(), file, length) : null);
     } catch (IOException e) {
       LOG.debug(
           "cannot reserve disk space for saving: {}", e.toString()); // The next save reports it.
@@ -247,15 +299,33 @@ public final class ConfigFile {
   private void write(DurableState state) throws StepFailed, IOException {
     Path file = sources.file();
     state.primaries().forEach(master -> known.add(master.name()));
-    List<String> next = sources.isReadOnly() ? lines : rewrite(currentLines(file), state);
+    ConfigSnapshot now = new ConfigSnapshot(state, server);
+    List<String> current = sources.isReadOnly() ? lines : currentLines(file);
+    Set<Integer> broken = Set.of(); // Unchanged lines were validated when read or written.
+    ConfigSnapshot inFile = written;
+    OperatorEdits kept = edits;
+    if (!current.equals(lines)) {
+      ExpandedConfig expanded = sources.expand(current);
+      ParsedConfig edited = DirectiveInterpreter.interpret(expanded, Set.of());
+      broken = brokenLines(expanded, edited);
+      inFile = ConfigSnapshot.of(edited);
+      kept = kept.withEdit(written, inFile, broken.isEmpty());
+    }
+    if (!kept.slots().isEmpty()) {
+      kept = kept.withChange(withUsers(running), withUsers(now)).effective(inFile, withUsers(now));
+    }
+    ConfigSnapshot wanted = kept.merge(inFile, now);
+    List<String> next = sources.isReadOnly() ? lines : rewrite(current, broken, inFile, wanted);
     ExpandedConfig expansion = sources.expand(next);
     ParsedConfig configured = DirectiveInterpreter.interpret(expansion, Set.of());
-    StateFileContent stateFile = StateFileDiff.between(state, server, configured, known);
+    ConfigSnapshot inNext = ConfigSnapshot.of(configured);
+    StateFileContent stateFile =
+        StateFileDiff.between(wanted.state(), wanted.server(), configured, known);
     ParsedConfig reread =
         stateFile.removed().isEmpty()
             ? configured
             : DirectiveInterpreter.interpret(expansion, Set.copyOf(stateFile.removed()));
-    requireReadable(file, reread, stateFile, state);
+    requireReadable(file, reread, stateFile, wanted);
 
     // Write the state file first: a value must be durable there before it leaves the main file.
     writeStateFile(stateFile);
@@ -264,14 +334,44 @@ public final class ConfigFile {
       lines = next;
       lastGood = serverLines(next, expansion.statements());
     }
+    if (!edits.slots().containsAll(kept.slots())) {
+      LOG.info(
+          "{} was edited, which takes effect at the next start: {}",
+          sources.name(),
+          ConfigSnapshot.describe(kept.slots()));
+    }
+    written = inNext;
+    running = now;
+    edits = kept;
     if (stateFile.isEmpty()) {
       new AtomicFile(sources.files(), sources.stateFile()).delete();
     }
   }
 
+  /** The invalid lines, and the options that an invalid {@code monitor} line leaves without use. */
+  private static Set<Integer> brokenLines(ExpandedConfig expansion, ParsedConfig parsed) {
+    Set<Integer> broken = new HashSet<>(parsed.brokenLines());
+    for (ConfigStatement statement : expansion.statements()) {
+      StateLines.place(statement)
+          .filter(place -> !statement.isExternal() && parsed.isUnusable(place.slot().master()))
+          .flatMap(place -> Directives.master(place.slot().directive()))
+          .filter(ConfigSnapshot::isOption)
+          .ifPresent(option -> broken.add(statement.mainLine()));
+    }
+    return broken;
+  }
+
+  private ConfigSnapshot withUsers(ConfigSnapshot settings) {
+    Map<String, List<List<String>>> all = new HashMap<>(settings.server());
+    all.putIfAbsent(Directive.USER, initialUsers);
+    return new ConfigSnapshot(settings.state(), all);
+  }
+
   private List<String> currentLines(Path file) throws StepFailed {
     try {
-      return sources.files().readLines(file);
+      List<String> current = sources.files().readLines(file);
+      // An editor or a shell may have truncated the file, and not written it yet.
+      return current.isEmpty() ? lines : current;
     } catch (NoSuchFileException e) {
       LOG.atWarn().addKeyValue("file", file).log("configuration file was deleted; recreating it");
       return lines;
@@ -280,12 +380,8 @@ public final class ConfigFile {
     }
   }
 
-  private List<String> rewrite(List<String> current, DurableState state) {
-    ExpandedConfig expansion = sources.expand(current);
-    Set<Integer> broken =
-        current.equals(lines)
-            ? Set.of() // These lines were validated when they were read or written.
-            : DirectiveInterpreter.interpret(expansion, Set.of()).brokenLines();
+  private List<String> rewrite(
+      List<String> current, Set<Integer> broken, ConfigSnapshot inFile, ConfigSnapshot wanted) {
     if (!broken.isEmpty()) {
       LOG.warn(
           "{} was edited, and lines {} are invalid: commenting them out and restoring"
@@ -294,9 +390,20 @@ public final class ConfigFile {
           sources.name(),
           broken.stream().sorted().map(index -> index + 1).toList());
     }
-    ConfigRewriter.Input input =
-        new ConfigRewriter.Input(current, expansion.statements(), broken, server, lastGood);
-    return ConfigRewriter.rewrite(input, StateLines.of(state));
+    List<StateLines.StateLine> stateLines = StateLines.of(wanted.state());
+    Set<Slot> unchanged = new HashSet<>();
+    for (StateLines.StateLine line : stateLines) {
+      // Host names imply resolve-hostnames here, but Redis needs the line.
+      if (line.directive().shape() == Directive.Shape.UNLESS_DEFAULT
+          && !line.directive().name().equals("resolve-hostnames")
+          && inFile.states(line)) {
+        unchanged.add(line.slot());
+      }
+    }
+    List<ConfigStatement> statements = sources.expand(current).statements();
+    return ConfigRewriter.rewrite(
+        new ConfigRewriter.Input(current, statements, broken, unchanged, wanted.server(), lastGood),
+        stateLines);
   }
 
   /**
@@ -305,7 +412,7 @@ public final class ConfigFile {
    * @param reread the new main file as the next start will read it, without the state file
    */
   private void requireReadable(
-      Path file, ParsedConfig reread, StateFileContent stateFile, DurableState state)
+      Path file, ParsedConfig reread, StateFileContent stateFile, ConfigSnapshot wanted)
       throws StepFailed {
     List<Problem> problems = new ArrayList<>(reread.problems());
     problems.addAll(StateFileOverlay.apply(stateFile, "state file", reread));
@@ -313,7 +420,8 @@ public final class ConfigFile {
         HostDependentErrors::isHostDependent); // A deleted script must not prevent a vote.
     Optional<String> fault = problems.stream().map(Problem::toString).findFirst();
     if (fault.isEmpty() && !stateFile.isEmpty()) { // An empty state file means no difference.
-      StateFileContent lost = StateFileDiff.between(state, server, reread, known);
+      StateFileContent lost =
+ StateFileDiff.between(wanted.state(), wanted.server(), reread, known);
       fault =
           lost.isEmpty()
               ? Optional.empty()

@@ -10,12 +10,17 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Resolves the paths and extra lines of a {@link ConfigSource} once, for loading and every save.
  */
 record ConfigInputs(
-    ConfigSource source, FileOps files, IncludeExpander expander, List<ExtraLines> appendices) {
+    ConfigSource source,
+    FileOps files,
+    IncludeExpander expander,
+    List<ExtraLines> appendices,
+    boolean isStateDirectoryImplied) {
 
   private static final String SUFFIX = ".state.json";
   private static final String NAME_WITHOUT_FILE = "sentinel.conf";
@@ -37,8 +42,18 @@ record ConfigInputs(
       appendices.add(new ExtraLines(setting.variable(), List.of(line), false));
     }
     appendices.add(new ExtraLines(Origin.COMMAND_LINE.file(), commandLine.lines(), false));
+    Optional<Path> implied = ImpliedStateDirectory.of(of(source, files, appendices, false));
+    return of(
+        implied.map(source::withStateDirectory).orElse(source),
+        files,
+        appendices,
+        implied.isPresent());
+  }
+
+  private static ConfigInputs of(
+      ConfigSource source, FileOps files, List<ExtraLines> appendices, boolean isImplied) {
     IncludeExpander expander = new IncludeExpander(files, source.workingDirectory());
-    return new ConfigInputs(source, files, expander, List.copyOf(appendices));
+    return new ConfigInputs(source, files, expander, List.copyOf(appendices), isImplied);
   }
 
   private static List<String> readStdin(ConfigSource source) throws ConfigException {

@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -24,7 +25,7 @@ import java.util.TreeSet;
  * and comments stay. Invalid lines are commented out with {@value #UNREADABLE}.
  *
  * <p>Unlike in Redis, a line only replaces one for the same master, so it stays with its comments;
- * server directives keep the operator's spelling; {@code known-slave} becomes {@code known-replica}
+ * directives keep the operator's spelling until their value changes; {@code known-slave} becomes {@code known-replica}
  * (Redis 7.0 writes both and then fails to start); and lines from included files or the command
  * line are not copied, which would define them twice.
  *
@@ -50,13 +51,14 @@ final class ConfigRewriter {
     this.input = input;
     input.lines().forEach(line -> lines.add(List.of(line)));
     for (ConfigStatement statement : input.statements()) {
+      Optional<StateLines.Place> place = StateLines.place(statement);
       if (statement.isExternal()) {
-        StateLines.place(statement).ifPresent(external::add);
-        continue;
-      }
-      StateLines.place(statement).ifPresent(place -> vacate(place, statement.mainLine()));
-      if (!input.broken().contains(statement.mainLine())) {
+        place.ifPresent(external::add);
+      } else if (!input.broken().contains(statement.mainLine())) {
         valid.add(statement);
+        place
+            .filter(at -> !input.current().contains(at.slot()))
+            .ifPresent(at -> vacate(at, statement.mainLine()));
       }
     }
   }
@@ -67,6 +69,7 @@ final class ConfigRewriter {
    * @param lines the current main file
    * @param statements the statements of all sources
    * @param broken the indexes of invalid lines
+   * @param current the options that have the wanted value already, in whichever source
    * @param server server directives that were set at run time
    * @param lastGood the server lines of the last valid file, by {@link #subject}. Those that are
    *     missing after an invalid edit are restored
@@ -75,6 +78,7 @@ final class ConfigRewriter {
       List<String> lines,
       List<ConfigStatement> statements,
       Set<Integer> broken,
+      Set<Slot> current,
       Map<String, List<List<String>>> server,
       Map<String, List<String>> lastGood) {}
 
@@ -110,12 +114,10 @@ final class ConfigRewriter {
     valid.forEach(statement -> missing.remove(subject(statement)));
     for (int index : new TreeSet<>(input.broken())) {
       String line = lines.get(index).get(0);
-      if (!line.isEmpty()) {
-        List<String> instead = new ArrayList<>(List.of(UNREADABLE + line.strip()));
-        missing.values().forEach(instead::addAll);
-        missing.clear();
-        lines.set(index, instead);
-      }
+      List<String> instead = new ArrayList<>(List.of(UNREADABLE + line.strip()));
+      missing.values().forEach(instead::addAll);
+      missing.clear();
+      lines.set(index, instead);
     }
   }
 
@@ -141,6 +143,9 @@ final class ConfigRewriter {
   }
 
   private boolean isWritten(StateLine line) {
+    if (input.current().contains(line.slot())) {
+      return false;
+    }
     Slot monitor = new Slot(Directive.MONITOR, line.slot().master());
     boolean isMasterExternal = external.contains(new StateLines.Place(monitor, ""));
     if (line.slot().equals(monitor) && isMasterExternal) {

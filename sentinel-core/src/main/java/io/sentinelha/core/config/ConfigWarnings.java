@@ -37,7 +37,13 @@ record ConfigWarnings(ParsedConfig result) {
       if (new ConfigWarnings(result).hasSecrets() && sources.files().isReadableByAll(file)) {
         warn.accept(ConfigLint.WORLD_READABLE);
       }
-      if (!sources.isReadOnly() && sources.files().isMountPoint(file)) {
+      if (sources.isStateDirectoryImplied()) {
+        warn.accept(
+            "cannot be replaced, because it is a single-file mount or in a read-only directory, so"
+                + " the state is saved in "
+                + sources.stateFile().resolveSibling("")
+                + ": to keep it when a container is replaced, use --state-dir with a volume");
+      } else if (!sources.isReadOnly() && sources.files().isMountPoint(file)) {
         warn.accept(
             "is a single-file mount, so it is overwritten in place and a power failure can"
                 + " corrupt it: mount its directory instead, or use --state-dir");

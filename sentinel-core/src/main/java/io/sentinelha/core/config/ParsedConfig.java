@@ -84,12 +84,18 @@ final class ParsedConfig {
         .toList();
   }
 
-  /** The indexes of the main file's lines that cause errors. */
+  /** The indexes of the main file's lines that cause errors. A script may be installed later. */
   Set<Integer> brokenLines() {
     return faults.stream()
+        .filter(fault -> !fault.problem().rule().equals(HostDependentErrors.NOT_EXECUTABLE))
         .map(ExpandedConfig.Fault::responsibleLine)
         .filter(line -> line >= 0)
         .collect(Collectors.toSet());
+  }
+
+  /** Whether the master's {@code monitor} line is invalid. */
+  boolean isUnusable(String master) {
+    return state.unusable.containsKey(master) && !state.masters.containsKey(master);
   }
 
   /** The configured state, with {@link #NO_ID} if no id is set. */

@@ -167,7 +167,7 @@ final class StateFileOverlay {
     return List.of(List.of(address.get(0), address.get(1), quorum.get(2)));
   }
 
-  private static void replace(Directive directive, ConfigDraft draft, List<List<String>> lines)
+  static void replace(Directive directive, ConfigDraft draft, List<List<String>> lines)
       throws InvalidValueException {
     if (directive.shape() == Shape.MANY) {
       draft.clear(directive);

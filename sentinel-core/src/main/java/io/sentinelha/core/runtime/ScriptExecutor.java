@@ -19,6 +19,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -33,6 +34,10 @@ final class ScriptExecutor implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger("script");
   private static final int MAX_LINES = 100;
   private static final int LONGEST_LINE = 1_000;
+
+  /** A script that redirects clients must run even if the disk hangs. */
+  private static final long FILE_WAIT_MILLIS = 2_000;
+
   private static final File RELAY = new File("/bin/cat");
 
   /** Receives the numbers of running and queued scripts whenever they change. */
@@ -45,6 +50,7 @@ final class ScriptExecutor implements AutoCloseable {
   private final LongSupplier clock;
   private final Consumer<Notice> announcer;
   private final Counter counter;
+  private final LongConsumer awaitFile;
   private final ScriptQueue queue = new ScriptQueue();
   private final ThreadFactory readers = new DefaultThreadFactory("script-output", true);
   private final ScheduledThreadPoolExecutor thread;
@@ -57,8 +63,16 @@ final class ScriptExecutor implements AutoCloseable {
    * @param directory the scripts' working directory: {@code dir}, as in Redis
    * @param clock in milliseconds
    * @param announcer receives -script-error and -script-timeout, on the script thread
+   * @param awaitFile waits for at most the given milliseconds until the configuration file is
+   *     current, because scripts may read the master's address from it
    */
-  ScriptExecutor(Path directory, LongSupplier clock, Consumer<Notice> announcer, Counter counter) {
+  ScriptExecutor(
+      Path directory,
+      LongSupplier clock,
+      Consumer<Notice> announcer,
+      Counter counter,
+      LongConsumer awaitFile) {
+    this.awaitFile = awaitFile;
     this.directory = directory;
     this.clock = clock;
     this.announcer = announcer;
@@ -70,8 +84,10 @@ final class ScriptExecutor implements AutoCloseable {
 
   /** Thread-safe; never blocks. */
   void run(Effect.RunScript effect) {
+    long deadline = clock.getAsLong() + FILE_WAIT_MILLIS;
     later(
         () -> {
+          awaitFile.accept(deadline - clock.getAsLong());
           queue.add(effect, clock.getAsLong());
           startWhatIsDue();
         });

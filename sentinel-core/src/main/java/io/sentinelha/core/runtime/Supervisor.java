@@ -120,10 +120,14 @@ public final class Supervisor implements AutoCloseable {
     this.observer = observer;
     this.owner = owner;
     this.store = new ConfigFileStateStore(file);
+    this.saver = new StateSaver(store, this::post, observer::onSave);
     this.scripts =
         new ScriptExecutor(
-            settings.daemon().directory(), this::now, this::announce, observer::onScripts);
-    this.saver = new StateSaver(store, this::post, observer::onSave);
+            settings.daemon().directory(),
+            this::now,
+            this::announce,
+            observer::onScripts,
+            saver::awaitCompaction);
     this.history =
         new FailoverHistory(
             new HistoryStore(file.history()),
@@ -145,6 +149,7 @@ public final class Supervisor implements AutoCloseable {
     this.listener = new ClientListener(config, commands(), group, observer);
     this.clientEvents = new ClientEvents(this::view, listener::publish);
     if (settings.users().file().isEmpty()) { // With an aclfile, only ACL SAVE stores users.
+      file.startsWithUsers(listener.server().acl().definitions());
       listener.server().acl().persistTo(new UserKeeper());
     }
     this.addresses = new AddressCheck(settings, () -> !view().identity().announceIp().isEmpty());
@@ -195,7 +200,7 @@ public final class Supervisor implements AutoCloseable {
   /**
    * Starts a supervisor, which is listening and monitoring when this returns.
    *
-   * @throws IOException if it cannot listen on an address or save a new id
+   * @throws IOException if it cannot listen on an address or save a new id, or its state is in use
    */
   public static Supervisor start(ConfigFile file, SupervisorObserver observer, Owner owner)
       throws IOException {
@@ -208,6 +213,21 @@ public final class Supervisor implements AutoCloseable {
    * @throws IOException also if the recording directory cannot be used
    */
   public static Supervisor start(
+      ConfigFile file,
+      SupervisorObserver observer,
+      Owner owner,
+      Optional<Recorder.Settings> recording)
+      throws IOException {
+    file.lock();
+    try {
+      return startLocked(file, observer, owner, recording);
+    } catch (IOException | RuntimeException e) {
+      file.unlock();
+      throw e;
+    }
+  }
+
+  private static Supervisor startLocked(
       ConfigFile file,
       SupervisorObserver observer,
       Owner owner,
@@ -417,7 +437,7 @@ public final class Supervisor implements AutoCloseable {
       causes.recorded(chronicle.account());
       observer.onAccount(chronicle.account());
     } else if (effect instanceof Effect.RunScript script) {
-      scripts.run(script);
+      loop.execute(() -> scripts.run(script)); // After this step's save has been requested.
     } else if (effect instanceof Effect.LookUp name) {
       links.lookUp(name);
     } else if (effect instanceof Effect.Exit exit) {
@@ -469,6 +489,7 @@ public final class Supervisor implements AutoCloseable {
     links.close();
     saver.close();
     history.close();
+    store.file().unlock();
     recorder.ifPresent(Recorder::close);
     group.shutdownGracefully(0, 100, TimeUnit.MILLISECONDS).awaitUninterruptibly(200);
   }

@@ -4,6 +4,7 @@ import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.resp.file.BackgroundWriter;
 import java.io.IOException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -36,6 +37,14 @@ public final class StateSaver implements AutoCloseable {
   private Effect.@Nullable Save pending;
   private boolean isCompactionFailing;
 
+  // The versions that were last requested, saved and compacted, with or without success.
+  private long requested;
+  private long persisted;
+  private long compacted;
+
+  /** The version up to which compactions are not delayed. */
+  private long awaited;
+
   /**
    * Creates a saver.
    *
@@ -56,7 +65,43 @@ public final class StateSaver implements AutoCloseable {
   public synchronized void save(Effect.Save request) {
     boolean isRequested = request.isRequested() || (pending != null && pending.isRequested());
     pending = new Effect.Save(request.version(), request.state(), isRequested);
+    requested = request.version();
     saver.request(0);
+  }
+
+  /** Hastens the compaction of the saves that were requested so far, and waits for its end. */
+  public synchronized void awaitCompaction(long timeoutMillis) {
+    long version = requested;
+    long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
+    awaited = version;
+    if (compacted < version && persisted >= version) {
+      compactor.requestNow();
+    }
+    try {
+      while (compacted < version && deadline - System.nanoTime() > 0) {
+        TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private synchronized long persisted() {
+    return persisted;
+  }
+
+  private synchronized void onPersisted(long version) {
+    persisted = version;
+    if (compacted < awaited) {
+      compactor.requestNow();
+    } else {
+      compactor.request(COMPACTION_DELAY_MILLIS);
+    }
+  }
+
+  private synchronized void onCompacted(long version) {
+    compacted = version;
+    notifyAll();
   }
 
   private void openStore() {
@@ -71,6 +116,7 @@ public final class StateSaver implements AutoCloseable {
   }
 
   private void compact() {
+    long version = persisted();
     long start = System.nanoTime();
     try {
       if (store.needsCompaction()) {
@@ -84,6 +130,7 @@ public final class StateSaver implements AutoCloseable {
       }
       isCompactionFailing = true;
     }
+    onCompacted(version);
     if (store.needsCompaction()) {
       compactor.request(COMPACTION_DELAY_MILLIS);
     }
@@ -109,7 +156,7 @@ public final class StateSaver implements AutoCloseable {
       observer.onSave(false, System.nanoTime() - start);
       outcomes.accept(new Event.SaveFailed(request.version(), String.valueOf(e.getMessage())));
     }
-    compactor.request(COMPACTION_DELAY_MILLIS);
+    onPersisted(request.version());
   }
 
   /** Finishes the pending save, if any, and stops. */

@@ -399,23 +399,6 @@ class RewriteTest {
   }
 
   @Test
-  void editsOfStateLinesAreOverwritten() throws Exception {
-    assertThat(
-            afterEdit(
-                ORDERS,
-                """
-                sentinel monitor orders 127.0.0.1 7 1
-                sentinel monitor more 127.0.0.1 8 1
-                sentinel auth-pass orders y
-                sentinel myid z
-                """))
-        .contains(ORDERS)
-        .doesNotContain("more")
-        .doesNotContain("auth-pass")
-        .contains(ID);
-  }
-
-  @Test
   void linesThatCannotBeReadBecomeComments() throws Exception {
     assertThat(
             afterEdit(

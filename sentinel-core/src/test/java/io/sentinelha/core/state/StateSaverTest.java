@@ -9,6 +9,7 @@ import io.sentinelha.core.engine.Event;
 import io.sentinelha.quorum.Epoch;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -39,6 +40,36 @@ final class StateSaverTest {
           .isEqualTo(new Event.SaveFailed(1, "no path"));
       saver.save(new Effect.Save(2, state, false));
       assertThat(outcomes.poll(PATIENCE_SECONDS, TimeUnit.SECONDS)).isEqualTo(new Event.Saved(2));
+    }
+  }
+
+  @Test
+  void aWaitForTheCompactionCoversASaveThatIsStillPending() {
+    List<String> calls = new CopyOnWriteArrayList<>();
+    StateStore store =
+        new StateStore() {
+          @Override
+          public void save(DurableState any, boolean isRequested) {
+            calls.add("save");
+          }
+
+          @Override
+          public boolean needsCompaction() {
+            return calls.equals(List.of("save"));
+          }
+
+          @Override
+          public void compact() {
+            calls.add("compact");
+          }
+        };
+
+    try (StateSaver saver = new StateSaver(store, outcomes::add, StateSaver.Observer.NONE)) {
+      saver.start();
+      saver.save(new Effect.Save(1, state, false));
+      saver.awaitCompaction(TimeUnit.SECONDS.toMillis(PATIENCE_SECONDS));
+
+      assertThat(calls).containsExactly("save", "compact");
     }
   }
 

@@ -1,0 +1,142 @@
+package io.sentinelha.core.config;
+
+import io.sentinelha.core.config.StateLines.Slot;
+import io.sentinelha.core.config.directives.Directive;
+import io.sentinelha.core.config.directives.Directive.Shape;
+import io.sentinelha.core.engine.DurableState;
+import io.sentinelha.core.engine.DurableState.Primary;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** What a file or a running supervisor has set, in a form that can be compared by setting. */
+final class ConfigSnapshot {
+
+  // The two parts of a monitor line. The slot "monitor" itself stands for the master's existence.
+  static final String ADDRESS = "address";
+  static final String QUORUM = "quorum";
+
+  private final DurableState state;
+  private final Map<String, List<List<String>>> server;
+  private final Map<String, Primary> masters = new HashMap<>();
+
+  /** Computed on demand: most saves compare nothing. */
+  private @Nullable Map<Slot, Set<List<String>>> values;
+
+  /**
+   * @param server the arguments of each line, by server directive
+   */
+  ConfigSnapshot(DurableState state, Map<String, List<List<String>>> server) {
+    this.state = state;
+    this.server = new LinkedHashMap<>(server);
+    state.primaries().forEach(master -> masters.put(master.name(), master));
+  }
+
+  static ConfigSnapshot of(ParsedConfig parsed) {
+    return new ConfigSnapshot(parsed.durableState(), parsed.serverArguments);
+  }
+
+  DurableState state() {
+    return state;
+  }
+
+  Map<String, List<List<String>>> server() {
+    return server;
+  }
+
+  Optional<Primary> master(String name) {
+    return Optional.ofNullable(masters.get(name));
+  }
+
+  List<List<String>> users() {
+    return server.getOrDefault(Directive.USER, List.of());
+  }
+
+  boolean has(String user) {
+    return !value(user(user)).isEmpty();
+  }
+
+  static Slot user(String name) {
+    return new Slot(Directive.USER + " " + name, "");
+  }
+
+  /** Whether a {@code sentinel} directive is a choice of the operator, and not learned state. */
+  static boolean isOption(Directive directive) {
+    return directive.shape() == Shape.UNLESS_DEFAULT || directive.name().equals("rename-command");
+  }
+
+  /** The arguments of each line; none for a default, an epoch, a pause or a removal. */
+  Set<List<String>> value(Slot slot) {
+    return values().getOrDefault(slot, Set.of());
+  }
+
+  /** Whether a directive with a single line has this value. */
+  boolean states(StateLines.StateLine line) {
+    Directive directive = line.directive();
+    Optional<List<List<String>>> lines =
+        directive.scope() == Directive.Scope.PRIMARY
+            ? master(line.slot().master()).map(master -> MasterDraft.render(directive, master))
+            : Optional.of(StateDraft.render(directive, state));
+    return lines.equals(Optional.of(List.of(line.arguments())));
+  }
+
+  Set<Slot> differences(ConfigSnapshot other) {
+    Set<Slot> slots = new HashSet<>(values().keySet());
+    slots.addAll(other.values().keySet());
+    slots.removeIf(slot -> value(slot).equals(other.value(slot)));
+    return slots;
+  }
+
+  /** Names settings for a message, without their values. A master stands for its options. */
+  static String describe(Collection<Slot> slots) {
+    return slots.stream()
+        .filter(
+            slot ->
+                slot.directive().equals(Directive.MONITOR)
+                    || !slots.contains(new Slot(Directive.MONITOR, slot.master())))
+        .map(
+            slot ->
+                slot.directive() + (slot.master().isEmpty() ? "" : " for '" + slot.master() + "'"))
+        .sorted()
+        .collect(Collectors.joining(", "));
+  }
+
+  private Map<Slot, Set<List<String>>> values() {
+    if (values == null) {
+      values = collect();
+    }
+    return values;
+  }
+
+  private Map<Slot, Set<List<String>>> collect() {
+    Map<Slot, Set<List<String>>> all = new HashMap<>();
+    for (StateLines.StateLine line : StateLines.of(state)) {
+      String name = line.directive().name();
+      List<String> arguments = line.arguments();
+      boolean isCompared =
+          switch (name) {
+            case "known-replica", "known-sentinel" -> true;
+            case "myid" -> !state.myId().equals(ParsedConfig.NO_ID);
+            default -> isOption(line.directive()) && !line.isDefault();
+          };
+      if (name.equals(Directive.MONITOR)) {
+        all.put(line.slot(), Set.of(List.of()));
+        all.put(new Slot(ADDRESS, line.slot().master()), Set.of(arguments.subList(0, 2)));
+        all.put(new Slot(QUORUM, line.slot().master()), Set.of(arguments.subList(2, 3)));
+      } else if (isCompared) {
+        all.computeIfAbsent(line.slot(), slot -> new HashSet<>()).add(arguments);
+      }
+    }
+    server.forEach((name, lines) -> all.put(new Slot(name, ""), Set.copyOf(lines)));
+    all.remove(new Slot(Directive.USER, ""));
+    users().forEach(line -> all.put(user(line.get(0)), Set.of(line)));
+    return all;
+  }
+}
