@@ -15,6 +15,8 @@ import io.sentinelha.cli.control.SwitchoverCommand;
 import io.sentinelha.cli.control.WaitCommand;
 import io.sentinelha.cli.demo.DemoCommand;
 import io.sentinelha.cli.init.InitCommand;
+import io.sentinelha.cli.migrate.MigrateCommand;
+import io.sentinelha.cli.migrate.ShowConfigCommand;
 import io.sentinelha.cli.query.CheckQuorumCommand;
 import io.sentinelha.cli.query.DoctorCommand;
 import io.sentinelha.cli.query.EventsCommand;
@@ -110,6 +112,8 @@ import picocli.CommandLine.ParseResult;
       ClusterCommand.class,
       DiscoveryCommand.class,
       CheckConfigCommand.class,
+      ShowConfigCommand.class,
+      MigrateCommand.class,
       ReplayCommand.class,
       ProxyCommand.class,
       ServerCommand.class,

@@ -20,7 +20,8 @@ import picocli.CommandLine.Parameters;
     },
     footer = {
       "  sentinel set --all mymaster quorum 2",
-      "  sentinel set --all mymaster down-after-milliseconds 2s parallel-syncs 2"
+      "  sentinel set --all mymaster down-after-milliseconds 2s parallel-syncs 2",
+      "  sentinel set --all mymaster max-failover-delay ''"
     })
 public final class SetCommand extends ClientCommand {
 
@@ -31,7 +32,8 @@ public final class SetCommand extends ClientCommand {
       arity = "0..*",
       paramLabel = "SETTING VALUE...",
       hideParamSyntax = true,
-      description = "Settings and values, as for SENTINEL SET. Times may have a unit, as in 5s.")
+      description = "Settings and values, as for SENTINEL SET. Times may have a unit, as in 5s."
+ + " An empty value unsets an option that Redis Sentinel lacks.")
   private List<String> settings = new ArrayList<>();
 
   @Option(names = "--all", description = "Apply to every supervisor of the master.")

@@ -34,8 +34,11 @@ record SettingArguments(List<String> values, Optional<Long> quorum) {
         throw usageError.apply("the last setting has no value: give pairs of SETTING VALUE");
       }
       String value = values.get(last);
+      boolean isUnset =
+          value.isEmpty()
+              && Directives.master(name).filter(d -> d.effect() == Directive.Effect.OWN).isPresent();
       Optional<Long> unit = Directives.master(name).map(Directive::arguments).map(UNITS::get);
-      if (unit.isPresent()) {
+      if (unit.isPresent() && !isUnset) {
         String expected = unit.get() == Durations.SECOND ? "whole seconds" : "milliseconds";
         Optional<Long> number = Durations.parse(value, unit.get());
         if (number.isEmpty()) {

@@ -72,10 +72,10 @@ public final class ConfigFile {
   private Optional<StateLock> lock = Optional.empty();
 
   /** What {@link #lines} set, without the state file. */
-  private ConfigSnapshot written;
+  private volatile ConfigSnapshot written;
 
   /** What the supervisor ran with at the last save. */
-  private ConfigSnapshot running;
+  private volatile ConfigSnapshot running;
 
   private OperatorEdits edits = OperatorEdits.NONE;
   private List<List<String>> initialUsers = List.of();
@@ -193,6 +193,21 @@ public final class ConfigFile {
     } catch (IOException e) {
       throw new IllegalStateException("the path was valid when the file was read", e);
     }
+  }
+
+  /**
+   * Names the settings for which a file that is never written has a retired value, or lacks a
+   * credential. A copy of the file would bring the old ones back. Thread-safe.
+   */
+  public Optional<String> outdatedSettings() {
+    if (!sources.isReadOnly() || !sources.hasFile()) {
+      return Optional.empty();
+    }
+    Set<Slot> slots = written.outdatedBy(running);
+    if (config.server().cluster().isPresent()) {
+      slots.removeIf(slot -> !slot.master().isEmpty()); // A new member gets these from the others.
+    }
+    return Optional.of(ConfigSnapshot.describe(slots)).filter(names -> !names.isEmpty());
   }
 
   /** The file with the failover history, which {@link #save} does not write. */
@@ -402,7 +417,7 @@ public final class ConfigFile {
     }
     List<ConfigStatement> statements = sources.expand(current).statements();
     return ConfigRewriter.rewrite(
-        new ConfigRewriter.Input(current, statements, broken, unchanged, wanted.server(), lastGood),
+        new ConfigRewriter.Input(current, statements, broken, unchanged, wanted.server(), lastGood, false),
         stateLines);
   }
 

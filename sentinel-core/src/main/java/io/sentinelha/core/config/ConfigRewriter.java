@@ -73,6 +73,7 @@ final class ConfigRewriter {
    * @param server server directives that were set at run time
    * @param lastGood the server lines of the last valid file, by {@link #subject}. Those that are
    *     missing after an invalid edit are restored
+   * @param isComplete whether to also add the directives that Redis would reject
    */
   record Input(
       List<String> lines,
@@ -80,7 +81,8 @@ final class ConfigRewriter {
       Set<Integer> broken,
       Set<Slot> current,
       Map<String, List<List<String>>> server,
-      Map<String, List<String>> lastGood) {}
+      Map<String, List<String>> lastGood,
+      boolean isComplete) {}
 
   static List<String> rewrite(Input input, List<StateLine> wanted) {
     ConfigRewriter rewriter = new ConfigRewriter(input);
@@ -153,7 +155,7 @@ final class ConfigRewriter {
     }
     boolean isExternal =
         line.isOneOfMany() && external.contains(new StateLines.Place(line.slot(), line.identity()));
-    boolean mayBeAdded = !line.isDefault() && !line.isExtension() && !isMasterExternal;
+    boolean mayBeAdded = !line.isDefault() && (input.isComplete() || !line.isExtension()) && !isMasterExternal;
     return !isExternal && (places.containsKey(line.slot()) || mayBeAdded);
   }
 
@@ -176,7 +178,7 @@ final class ConfigRewriter {
       }
     } else if (!old.isEmpty()) {
       set(old.get(old.size() - 1), wanted.get(0)); // The last one counts.
-    } else if (!isOwn(name) && !StateFileDiff.isDefault(name, wanted)) {
+    } else if ((input.isComplete() || !isOwn(name)) && !StateFileDiff.isDefault(name, wanted)) {
       appended.add(StateLines.text(name, wanted.get(0)));
     }
   }

@@ -3,6 +3,7 @@ package io.sentinelha.core.config;
 import io.sentinelha.core.config.StateLines.Slot;
 import io.sentinelha.core.config.directives.Directive;
 import io.sentinelha.core.config.directives.Directive.Shape;
+import io.sentinelha.core.config.directives.Directives;
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.DurableState.Primary;
 import java.util.Collection;
@@ -28,7 +29,7 @@ final class ConfigSnapshot {
   private final Map<String, Primary> masters = new HashMap<>();
 
   /** Computed on demand: most saves compare nothing. */
-  private @Nullable Map<Slot, Set<List<String>>> values;
+  private volatile @Nullable Map<Slot, Set<List<String>>> values;
 
   /**
    * @param server the arguments of each line, by server directive
@@ -94,6 +95,32 @@ final class ConfigSnapshot {
     return slots;
   }
 
+  /** The settings of this file that commands have replaced, and the credentials that it lacks. */
+  Set<Slot> outdatedBy(ConfigSnapshot running) {
+    Set<Slot> slots = differences(running);
+    slots.removeIf(slot -> !isOutdated(slot));
+    running.server.forEach(
+        (name, lines) -> {
+          if (!name.equals("loglevel") && !lines.equals(server.getOrDefault(name, List.of()))) {
+            slots.add(new Slot(name, ""));
+          }
+        });
+    return slots;
+  }
+
+  private boolean isOutdated(Slot slot) {
+    String name = slot.directive();
+    if (!slot.master().isEmpty() && master(slot.master()).isEmpty()) {
+      return false;
+    }
+    if (name.equals(Directive.MONITOR) || name.equals(QUORUM)) {
+      return true;
+    }
+    return (slot.master().isEmpty() ? Directives.sentinel(name) : Directives.master(name))
+        .filter(option -> isOption(option) && (option.secret() || !value(slot).isEmpty()))
+        .isPresent();
+  }
+
   /** Names settings for a message, without their values. A master stands for its options. */
   static String describe(Collection<Slot> slots) {
     return slots.stream()
@@ -109,10 +136,12 @@ final class ConfigSnapshot {
   }
 
   private Map<Slot, Set<List<String>>> values() {
-    if (values == null) {
-      values = collect();
+    Map<Slot, Set<List<String>>> all = values;
+    if (all == null) {
+      all = collect();
+      values = all;
     }
-    return values;
+    return all;
   }
 
   private Map<Slot, Set<List<String>>> collect() {

@@ -135,7 +135,8 @@ record OperatorEdits(Set<Slot> slots) {
         (has("known-replica", name) ? file : group).replicas(),
         (has("known-sentinel", name) ? file : running).peers(),
         running.pause(),
-        running.removals());
+        running.removals(),
+        running.view());
   }
 
   private static void replace(Directive directive, ConfigDraft draft, List<List<String>> lines) {

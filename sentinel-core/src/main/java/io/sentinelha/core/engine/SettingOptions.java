@@ -26,6 +26,21 @@ public final class SettingOptions {
     }
   }
 
+  /** What an empty value restores. For the options of Redis Sentinel, it stays an error. */
+  private static final Map<String, String> DEFAULTS =
+      Map.ofEntries(
+          Map.entry("connection-refused-down-after-milliseconds", "0"),
+          Map.entry("min-replicas-to-write", "0"),
+          Map.entry("min-replicas-max-lag", "" + Guard.OFF.maxLagSeconds()),
+          Map.entry("promotion-order", "priority"),
+          Map.entry("priority-max-lag", "" + PrimarySettings.DEFAULT_PRIORITY_MAX_LAG_MILLIS),
+          Map.entry("failover-pauses-writes", "yes"),
+          Map.entry("postpone-failover-on-writes", "yes"),
+          Map.entry("failover-cooldown", "0"),
+          Map.entry("write-safety", WriteSafety.NONE.wireName()),
+          Map.entry("zone-policy", ZoneSettings.DEFAULT.policy().wireName()),
+          Map.entry("failback-after", "" + ZoneSettings.DEFAULT.failbackAfterMillis()));
+
   private SettingOptions() {}
 
   /**
@@ -65,7 +80,7 @@ public final class SettingOptions {
 
   private static PrimarySettings change(
       PrimarySettings s, String option, String name, List<String> given) throws BadOption {
-    String value = given.get(0);
+    String value = given.get(0).isEmpty() ? DEFAULTS.getOrDefault(option, "") : given.get(0);
     return switch (option) {
       case "down-after-milliseconds" -> s.withDownAfterMillis(number(name, value, 1));
       case "failover-timeout" -> s.withFailoverTimeoutMillis(number(name, value, 1));
@@ -87,7 +102,10 @@ public final class SettingOptions {
       case "failover-pauses-writes" -> s.withFailsOverAtOnce(!isFirst(name, value, "yes", "no"));
       case "postpone-failover-on-writes" ->
           s.withPostponesOnWrites(isFirst(name, value, "yes", "no"));
-      case "max-failover-delay" -> s.withMaxFailoverDelayMillis(number(name, value, 0));
+      case "max-failover-delay" ->
+          value.isEmpty()
+              ? s.withDefaultMaxFailoverDelay()
+              : s.withMaxFailoverDelayMillis(number(name, value, 0));
       case "failover-cooldown" -> s.withFailoverCooldownMillis(number(name, value, 0));
       case "write-safety" ->
           s.withWriteSafety(WriteSafety.of(value).orElseThrow(() -> invalid(name, value)));

@@ -1,5 +1,6 @@
 package io.sentinelha.core.runtime;
 
+import io.sentinelha.core.config.ConfigFile;
 import io.sentinelha.core.config.Problem;
 import io.sentinelha.core.config.SentinelConfig;
 import io.sentinelha.core.engine.Endpoint;
@@ -27,12 +28,14 @@ final class SelfCheck {
   private static final long MIN_FREE_BYTES = 32L << 20;
   private static final Path PROCESS_STATUS = Path.of("/proc/self/status");
 
+  private final ConfigFile file;
   private final SentinelConfig config;
   private final Path stateDirectory;
   private volatile Optional<String> duplicateId = Optional.empty();
 
-  SelfCheck(SentinelConfig config, Path stateDirectory) {
-    this.config = config;
+  SelfCheck(ConfigFile file, Path stateDirectory) {
+    this.file = file;
+    this.config = file.config();
     this.stateDirectory = stateDirectory;
   }
 
@@ -69,6 +72,7 @@ final class SelfCheck {
     for (Problem warning : config.warnings()) {
       found.add(Finding.advice("config", warning.toString(), "change the file, and restart"));
     }
+    file.outdatedSettings().map(this::outdated).ifPresent(found::add);
     if (config.server().tls().acceptsAnyName()) {
       found.add(
           Finding.advice(
@@ -107,6 +111,14 @@ final class SelfCheck {
               "set MemorySwapMax=0 in its unit, or add memory"));
     }
     return found;
+  }
+
+  private Finding outdated(String settings) {
+    return Finding.advice(
+        "config-outdated",
+        "has a configuration file that is out of date: commands have changed " + settings,
+        "do not copy the file. To update it, run 'sentinel show-config --secrets --state-dir %s -o %s %s' on that machine, and restart"
+            .formatted(stateDirectory, file.name(), file.name()));
   }
 
   private static Stream<Endpoint> addresses(SupervisorView view) {

@@ -133,7 +133,7 @@ public final class Supervisor implements AutoCloseable {
             new HistoryStore(file.history()),
             () -> System.currentTimeMillis() - now(),
             FailoverHistory.Bounds.DEFAULT);
-    this.selfCheck = new SelfCheck(config, file.history().folder());
+    this.selfCheck = new SelfCheck(file, file.history().folder());
     this.overview =
         new LiveOverview(
             this::published,

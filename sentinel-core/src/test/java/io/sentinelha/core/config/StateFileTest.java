@@ -6,15 +6,19 @@ import static io.sentinelha.core.config.ConfigDirectory.ORDERS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.sentinelha.core.config.directives.Directive;
+import io.sentinelha.core.config.directives.Directives;
 import io.sentinelha.core.engine.Credentials;
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.DurableState.Peer;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Guard;
+import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.Removal;
 import io.sentinelha.quorum.view.ViewText;
 import io.sentinelha.resp.file.FileOps;
 import java.io.IOException;
+import io.sentinelha.core.engine.SettingOptions;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -175,6 +179,26 @@ class StateFileTest {
     assertThat(home.path(SIDE)).exists();
 
     saved(state -> StateChanges.set(state, "orders", s -> s.withGuard(Guard.OFF)));
+
+    assertThat(home.path(SIDE)).doesNotExist();
+  }
+
+  @Test
+  void anEmptyValueRemovesAnyOptionThatAnEarlierReleaseMayNotKnow() throws Exception {
+    home.with(MAIN, ORDERS);
+    PrimarySettings settings = home.read().state().primaries().get(0).settings();
+    settings = settings.withMaxFailoverDelayMillis(0).withGuard(new Guard(2, 5));
+    PrimarySettings changed = settings.withPriorityMaxLagMillis(1).withPostponesOnWrites(false);
+    saved(state -> StateChanges.set(state, "orders", s -> changed));
+
+    settings = changed;
+    for (Directive option : Directives.of(Directive.Scope.PRIMARY)) {
+      if (option.effect() == Directive.Effect.OWN && ConfigSnapshot.isOption(option)) {
+        settings = SettingOptions.apply(settings, List.of(option.name(), ""), 0).settings();
+      }
+    }
+    PrimarySettings unset = settings;
+    saved(state -> StateChanges.set(state, "orders", s -> unset));
 
     assertThat(home.path(SIDE)).doesNotExist();
   }
