@@ -405,20 +405,11 @@ public final class ConfigFile {
           sources.name(),
           broken.stream().sorted().map(index -> index + 1).toList());
     }
-    List<StateLines.StateLine> stateLines = StateLines.of(wanted.state());
-    Set<Slot> unchanged = new HashSet<>();
-    for (StateLines.StateLine line : stateLines) {
-      // Host names imply resolve-hostnames here, but Redis needs the line.
-      if (line.directive().shape() == Directive.Shape.UNLESS_DEFAULT
-          && !line.directive().name().equals("resolve-hostnames")
-          && inFile.states(line)) {
-        unchanged.add(line.slot());
-      }
-    }
+    Set<Slot> unchanged = inFile.sameOptions(wanted.state());
     List<ConfigStatement> statements = sources.expand(current).statements();
     return ConfigRewriter.rewrite(
         new ConfigRewriter.Input(current, statements, broken, unchanged, wanted.server(), lastGood, false),
-        stateLines);
+        StateLines.of(wanted.state()));
   }
 
   /**

@@ -78,14 +78,27 @@ final class ConfigSnapshot {
     return values().getOrDefault(slot, Set.of());
   }
 
-  /** Whether a directive with a single line has this value. */
-  boolean states(StateLines.StateLine line) {
-    Directive directive = line.directive();
-    Optional<List<List<String>>> lines =
-        directive.scope() == Directive.Scope.PRIMARY
-            ? master(line.slot().master()).map(master -> MasterDraft.render(directive, master))
-            : Optional.of(StateDraft.render(directive, state));
-    return lines.equals(Optional.of(List.of(line.arguments())));
+  /** The options with a single line for which this file has the wanted value already. */
+  Set<Slot> sameOptions(DurableState wanted) {
+    Set<Slot> same = new HashSet<>();
+    for (Directive option : Directives.of(Directive.Scope.SENTINEL)) {
+      if (option.shape() == Shape.UNLESS_DEFAULT
+          && StateDraft.render(option, state).equals(StateDraft.render(option, wanted))) {
+        same.add(new Slot(option.name(), ""));
+      }
+    }
+    same.remove(new Slot("resolve-hostnames", "")); // Host names imply it, but not for Redis.
+    for (Primary master : wanted.primaries()) {
+      Primary written = masters.get(master.name());
+      for (Directive option : Directives.of(Directive.Scope.PRIMARY)) {
+        if (written != null
+            && option.shape() == Shape.UNLESS_DEFAULT
+            && MasterDraft.render(option, written).equals(MasterDraft.render(option, master))) {
+          same.add(new Slot(option.name(), master.name()));
+        }
+      }
+    }
+    return same;
   }
 
   Set<Slot> differences(ConfigSnapshot other) {
