@@ -190,6 +190,8 @@ final class ConfigConversion {
     }
     backUp(target.file());
     if (target.isRedis()) {
+      // It gets the passwords of included files, too.
+      Files.setPosixFilePermissions(target.file(), PosixFilePermissions.fromString("rw-r-----"));
       AtomicFile.save(target.file(), text.toBytes());
     } else {
       installWithStateApart();

@@ -10,6 +10,7 @@ import io.sentinelha.core.config.ConfigText;
 import io.sentinelha.core.config.EffectiveConfig;
 import io.sentinelha.core.config.RedisSentinelDialect;
 import io.sentinelha.resp.file.AtomicFile;
+import io.sentinelha.resp.file.FileOps;
 import io.sentinelha.resp.lines.IoReason;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -138,16 +139,19 @@ public final class ShowConfigCommand implements Callable<Integer> {
   }
 
   private ConfigText masked(ConfigText text) {
-    ConfigText masked = text.withoutSecrets();
-    if (!text.statements().containsAll(masked.statements())) {
+    if (text.hasSecrets()) {
       warn("passwords are masked; for a usable file, add --secrets");
     }
-    return masked;
+    return text.withoutSecrets();
   }
 
   private void write(ConfigText text) {
     PrintWriter out = spec.commandLine().getOut();
     if (output.isPresent()) {
+      if (FileOps.DISK.isReadableByAll(output.get()) && text.hasSecrets()) {
+        throw new CommandFailedException(
+            output.get() + " is readable by all users, and would get passwords: change its mode");
+      }
       try {
         AtomicFile.save(output.get(), text.toBytes());
       } catch (IOException e) {

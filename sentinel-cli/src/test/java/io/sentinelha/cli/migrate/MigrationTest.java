@@ -13,6 +13,7 @@ import io.sentinelha.group.Await;
 import io.sentinelha.group.Ports;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.resp.client.RespClient;
+import io.sentinelha.testkit.NeedsRedis;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Migrates a real redis-sentinel to a real supervisor; only systemd is a stand-in. */
+@NeedsRedis
 final class MigrationTest {
 
   private static final String REDIS = "redis-sentinel";

@@ -155,6 +155,10 @@ public final class ConfigText {
         .collect(Collectors.joining("", "\"", "\""));
   }
 
+  public boolean hasSecrets() {
+    return statements().stream().anyMatch(line -> !masked(line).equals(line));
+  }
+
   /** Also without the comments and the directives that have no effect, which can hold secrets. */
   public ConfigText withoutSecrets() {
     return new ConfigText(

@@ -10,6 +10,7 @@ import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PeerView;
 import io.sentinelha.core.status.Finding;
 import io.sentinelha.core.status.Rejections;
+import io.sentinelha.core.status.RemedyCommands;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -114,11 +115,12 @@ final class SelfCheck {
   }
 
   private Finding outdated(String settings) {
+    String path = RemedyCommands.quote(file.name());
     return Finding.advice(
         "config-outdated",
         "has a configuration file that is out of date: commands have changed " + settings,
-        "do not copy the file. To update it, run 'sentinel show-config --secrets --state-dir %s -o %s %s' on that machine, and restart"
-            .formatted(stateDirectory, file.name(), file.name()));
+        "do not copy the file. On that machine, update it with this command, and restart: sentinel show-config --secrets --state-dir %s -o %s %s"
+            .formatted(RemedyCommands.quote(stateDirectory.toString()), path, path));
   }
 
   private static Stream<Endpoint> addresses(SupervisorView view) {

@@ -11,6 +11,7 @@ import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.DurableState.Peer;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Guard;
+import io.sentinelha.testkit.NeedsRedis;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -107,6 +108,7 @@ class EffectiveConfigTest {
   }
 
   @Test
+  @NeedsRedis
   void redisSentinelStartsOnItsDialectWithTheSameIdAndMaster() throws Exception {
     RedisSentinelDialect dialect = new RedisSentinelDialect(Set.of());
     home.with(MAIN, string(dialect.convert(text())));
