@@ -30,10 +30,15 @@ final class MountedFileTest {
     Path outside =
         Files.writeString(
             directory.resolve("host.conf"),
-            "bind 127.0.0.1\nport " + port + "\nsentinel monitor m 127.0.0.1 1 2\nsentinel myid " + "a".repeat(40) + "\n");
+            "bind 127.0.0.1\nport "
+                + port
+                + "\nsentinel monitor m 127.0.0.1 1 2\nsentinel myid "
+                + "a".repeat(40)
+                + "\n");
     Files.createFile(directory.resolve("sentinel.conf"));
 
-    try (ServerProcess supervisor = ServerProcess.start(inContainer(""), directory, "supervisor", port)) {
+    try (ServerProcess supervisor =
+        ServerProcess.start(inContainer(""), directory, "supervisor", port)) {
       Await.ready(port);
       Query.ok(port, "SENTINEL", "SET", "m", "auth-pass", "long".repeat(100));
       Query.ok(port, "SENTINEL", "SET", "m", "auth-pass", "short");

@@ -32,8 +32,9 @@ public final class SetCommand extends ClientCommand {
       arity = "0..*",
       paramLabel = "SETTING VALUE...",
       hideParamSyntax = true,
-      description = "Settings and values, as for SENTINEL SET. Times may have a unit, as in 5s."
- + " An empty value unsets an option that Redis Sentinel lacks.")
+      description =
+          "Settings and values, as for SENTINEL SET. Times may have a unit, as in 5s."
+              + " An empty value unsets an option that Redis Sentinel lacks.")
   private List<String> settings = new ArrayList<>();
 
   @Option(names = "--all", description = "Apply to every supervisor of the master.")

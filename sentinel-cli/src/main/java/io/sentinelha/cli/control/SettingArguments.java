@@ -36,7 +36,9 @@ record SettingArguments(List<String> values, Optional<Long> quorum) {
       String value = values.get(last);
       boolean isUnset =
           value.isEmpty()
-              && Directives.master(name).filter(d -> d.effect() == Directive.Effect.OWN).isPresent();
+              && Directives.master(name)
+                  .filter(d -> d.effect() == Directive.Effect.OWN)
+                  .isPresent();
       Optional<Long> unit = Directives.master(name).map(Directive::arguments).map(UNITS::get);
       if (unit.isPresent() && !isUnset) {
         String expected = unit.get() == Durations.SECOND ? "whole seconds" : "milliseconds";

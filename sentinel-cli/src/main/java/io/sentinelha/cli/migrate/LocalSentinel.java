@@ -6,7 +6,6 @@ import io.sentinelha.core.config.SentinelConfig;
 import io.sentinelha.core.config.ServerSettings;
 import io.sentinelha.core.engine.Credentials;
 import io.sentinelha.core.engine.TextValidator;
-import io.sentinelha.quorum.Ballot;
 import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
 import io.sentinelha.resp.net.TlsFiles;
@@ -57,9 +56,7 @@ record LocalSentinel(SentinelConfig config, Credentials login) {
     List<RespValue> peers = RespClient.elements(call(client, "SENTINEL", "SENTINELS", name));
     long reachable = 1 + peers.stream().map(RespClient::toMap).filter(LocalSentinel::isUp).count();
     int needed =
-        Math.max(
-            Integer.parseInt(master.getOrDefault("quorum", "1")),
-            Ballot.majority(peers.size() + 1));
+        Math.max(Integer.parseInt(master.getOrDefault("quorum", "1")), (peers.size() + 1) / 2 + 1);
     return reachable >= needed
         ? Optional.empty()
         : Optional.of(

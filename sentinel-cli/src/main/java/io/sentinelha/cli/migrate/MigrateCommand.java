@@ -96,10 +96,14 @@ public final class MigrateCommand implements Callable<Integer> {
           out,
           "Migration",
           Map.of(
-              "unit", target.unit(),
-              "file", target.file().toString(),
-              "dryRun", dryRun,
-              "notes", notes));
+              "unit",
+              target.unit(),
+              "file",
+              target.file().toString(),
+              "dryRun",
+              dryRun,
+              "notes",
+              notes));
     } else {
       notes.forEach(note -> out.println("note: " + note));
       out.println(

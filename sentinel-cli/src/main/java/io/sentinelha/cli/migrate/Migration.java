@@ -85,7 +85,8 @@ record Migration(
     if (units.call("cat", service.unit()).status() != 0) {
       throw new CommandFailedException(
           "systemd has no unit %s: %s"
-              .formatted(service.unit(), service.isRedis() ? "name it with --unit" : "reinstall it"));
+              .formatted(
+                  service.unit(), service.isRedis() ? "name it with --unit" : "reinstall it"));
     }
   }
 
@@ -109,10 +110,7 @@ record Migration(
     if (target.isRedis()) {
       requireStockGroup(config);
     }
-    DurableState there = target.read().config().state();
-    if (!isRunning
-        && there.myId().equals(config.state().myId())
-        && there.currentEpoch().isAfter(config.state().currentEpoch())) {
+    if (!isRunning && target.read().isLaterThan(from)) {
       throw new CommandFailedException(
           "%s has later votes than %s: run 'systemctl enable --now %s'"
               .formatted(target.unit(), source.file(), target.unit()));

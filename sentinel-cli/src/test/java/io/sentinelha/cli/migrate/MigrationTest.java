@@ -188,9 +188,11 @@ final class MigrationTest {
 
     startServer(1);
     assertThat(ask("SENTINEL", "REMOVE", "m")).isEqualTo("OK");
-    assertThat(ask("SENTINEL", "MONITOR", "m", "127.0.0.1", "" + ports.get(1), "1")).isEqualTo("OK");
+    assertThat(ask("SENTINEL", "MONITOR", "m", "127.0.0.1", "" + ports.get(1), "1"))
+        .isEqualTo("OK");
     assertThat(ask("SENTINEL", "SET", "m", "failover-cooldown", "5")).isEqualTo("OK");
-    assertThat(ask("ACL", "SETUSER", "proxy", "on", ">p", "+sentinel|proxy", "+ping")).isEqualTo("OK");
+    assertThat(ask("ACL", "SETUSER", "proxy", "on", ">p", "+sentinel|proxy", "+ping"))
+        .isEqualTo("OK");
     Await.until(
         "the master is known",
         60_000,

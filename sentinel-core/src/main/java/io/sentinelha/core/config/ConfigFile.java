@@ -34,8 +34,9 @@ import org.slf4j.LoggerFactory;
  * Loads and saves the configuration file of a running supervisor, and the state file next to it.
  * Not thread-safe.
  *
- * <p>A save re-reads the main file and rewrites it in place, and keeps the {@link
- * OperatorEdits}. A deleted file is recreated. Lines that would fail at the next start are commented out with {@code # ???}.
+ * <p>A save re-reads the main file and rewrites it in place, and keeps the {@link OperatorEdits}. A
+ * deleted file is recreated. Lines that would fail at the next start are commented out with {@code
+ * # ???}.
  *
  * <p>{@code <file>.state.json} exists only while it is needed, and holds:
  *
@@ -408,7 +409,8 @@ public final class ConfigFile {
     Set<Slot> unchanged = inFile.sameOptions(wanted.state());
     List<ConfigStatement> statements = sources.expand(current).statements();
     return ConfigRewriter.rewrite(
-        new ConfigRewriter.Input(current, statements, broken, unchanged, wanted.server(), lastGood, false),
+        new ConfigRewriter.Input(
+            current, statements, broken, unchanged, wanted.server(), lastGood, false),
         StateLines.of(wanted.state()));
   }
 
@@ -426,8 +428,7 @@ public final class ConfigFile {
         HostDependentErrors::isHostDependent); // A deleted script must not prevent a vote.
     Optional<String> fault = problems.stream().map(Problem::toString).findFirst();
     if (fault.isEmpty() && !stateFile.isEmpty()) { // An empty state file means no difference.
-      StateFileContent lost =
- StateFileDiff.between(wanted.state(), wanted.server(), reread, known);
+      StateFileContent lost = StateFileDiff.between(wanted.state(), wanted.server(), reread, known);
       fault =
           lost.isEmpty()
               ? Optional.empty()

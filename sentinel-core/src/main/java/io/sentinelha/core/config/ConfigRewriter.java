@@ -25,9 +25,9 @@ import java.util.TreeSet;
  * and comments stay. Invalid lines are commented out with {@value #UNREADABLE}.
  *
  * <p>Unlike in Redis, a line only replaces one for the same master, so it stays with its comments;
- * directives keep the operator's spelling until their value changes; {@code known-slave} becomes {@code known-replica}
- * (Redis 7.0 writes both and then fails to start); and lines from included files or the command
- * line are not copied, which would define them twice.
+ * directives keep the operator's spelling until their value changes; {@code known-slave} becomes
+ * {@code known-replica} (Redis 7.0 writes both and then fails to start); and lines from included
+ * files or the command line are not copied, which would define them twice.
  *
  * @see "redis: src/config.c, rewriteConfig; src/sentinel.c, rewriteConfigSentinelOption"
  */
@@ -155,7 +155,8 @@ final class ConfigRewriter {
     }
     boolean isExternal =
         line.isOneOfMany() && external.contains(new StateLines.Place(line.slot(), line.identity()));
-    boolean mayBeAdded = !line.isDefault() && (input.isComplete() || !line.isExtension()) && !isMasterExternal;
+    boolean mayBeAdded =
+        !line.isDefault() && (input.isComplete() || !line.isExtension()) && !isMasterExternal;
     return !isExternal && (places.containsKey(line.slot()) || mayBeAdded);
   }
 

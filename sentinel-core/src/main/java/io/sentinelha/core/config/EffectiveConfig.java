@@ -44,6 +44,13 @@ public record EffectiveConfig(SentinelConfig config, ConfigText text) {
         config.withState(state), new ConfigText(ConfigRewriter.rewrite(input, stateLines)));
   }
 
+  /** Whether both belong to one supervisor, and this one has seen a later epoch. */
+  public boolean isLaterThan(EffectiveConfig other) {
+    DurableState state = other.config.state();
+    return config.state().myId().equals(state.myId())
+        && config.state().currentEpoch().isAfter(state.currentEpoch());
+  }
+
   /** The main file's lines, with the statements of other sources where they take effect. */
   private static List<String> withIncludes(ConfigInputs sources, List<String> main) {
     List<String> lines = new ArrayList<>();

@@ -153,7 +153,9 @@ record OperatorEdits(Set<Slot> slots) {
     if (server.containsKey(Directive.USER)) {
       Map<String, List<String>> users = new LinkedHashMap<>();
       file.users().forEach(line -> users.put(line.get(0), line));
-      users.keySet().removeIf(user -> !slots.contains(ConfigSnapshot.user(user)) && !running.has(user));
+      users
+          .keySet()
+          .removeIf(user -> !slots.contains(ConfigSnapshot.user(user)) && !running.has(user));
       running.users().stream()
           .filter(line -> !slots.contains(ConfigSnapshot.user(line.get(0))))
           .forEach(line -> users.put(line.get(0), line));

@@ -64,7 +64,13 @@ class EffectiveConfigTest {
         StateChanges.set(
             state, "orders", s -> s.withAuth(Credentials.NONE.withPassword("s3cret \u00e9")));
     List<String> admin =
-        List.of("admin", "on", ">s3cret", "+sentinel|masters", "+sentinel|status", "(+sentinel|proxy +ping)");
+        List.of(
+            "admin",
+            "on",
+            ">s3cret",
+            "+sentinel|masters",
+            "+sentinel|status",
+            "(+sentinel|proxy +ping)");
     assertThat(file.save(state, Map.of("user", List.of(admin))).isSaved()).isTrue();
   }
 

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +29,11 @@ class OperatorEditsTest {
   private ConfigDirectory home;
   private ConfigFile file;
   private DurableState running;
+
+  @BeforeEach
+  void startWithOneMaster() throws ConfigException {
+    start(ORDERS);
+  }
 
   private void start(String content) throws ConfigException {
     home = new ConfigDirectory(folder).with(MAIN, content);
@@ -81,7 +87,6 @@ class OperatorEditsTest {
 
   @Test
   void aLaterCommandSupersedesOnlyTheEditOfItsOwnSetting() throws Exception {
-    start(ORDERS);
     saveAfter(ORDERS + "sentinel parallel-syncs orders 2\nsentinel failover-timeout orders 9\n");
 
     Primary orders = orders(save(s -> StateChanges.set(s, "orders", o -> o.withParallelSyncs(3))));
@@ -92,7 +97,6 @@ class OperatorEditsTest {
 
   @Test
   void aLineBeatsAnEarlierValueInTheStateFile() throws Exception {
-    start(ORDERS);
     save(state -> StateChanges.set(state, "orders", s -> s.withGuard(new Guard(2, 5))));
 
     DurableState next = saveAfter(ORDERS + "sentinel min-replicas-to-write orders 1\n");
@@ -113,7 +117,6 @@ class OperatorEditsTest {
 
   @Test
   void aMasterThatWasMovedGetsNeitherTheOldReplicasNorTheirFailover() throws Exception {
-    start(ORDERS);
     saveAfter("sentinel monitor orders 127.0.0.1 9 2\n");
 
     Primary orders = orders(save(state -> StateChanges.failOver(state, "orders", REPLICA, 4)));
@@ -126,8 +129,6 @@ class OperatorEditsTest {
 
   @Test
   void aPeerThatWasDeletedInPlaceStaysAway() throws Exception {
-    start(ORDERS);
-
     Primary orders = orders(saveAfter(home.text(MAIN).replaceAll(".*known-sentinel.*\n", "")));
 
     assertThat(orders.peers()).isEmpty();
@@ -145,11 +146,13 @@ class OperatorEditsTest {
     file.save(running, Map.of("user", List.of(alice, List.of("bob", "on"))));
 
     assertThat(home.lines(MAIN))
-        .containsSequence("user alice on >new", "user bob on", "user carol off", "loglevel warning");
+        .containsSequence(
+            "user alice on >new", "user bob on", "user carol off", "loglevel warning");
 
     file.save(running, Map.of("user", List.of(List.of("alice", "off"), List.of("bob", "on"))));
 
-    assertThat(home.lines(MAIN)).containsSequence("user alice off", "user bob on", "user carol off");
+    assertThat(home.lines(MAIN))
+        .containsSequence("user alice off", "user bob on", "user carol off");
   }
 
   @Test
@@ -164,7 +167,6 @@ class OperatorEditsTest {
 
   @Test
   void aScriptThatIsNotInstalledYetKeepsItsLine() throws Exception {
-    start(ORDERS);
     String edited = ORDERS + "sentinel notification-script orders /not/yet\n";
     home.with(MAIN, edited);
 
@@ -175,8 +177,6 @@ class OperatorEditsTest {
 
   @Test
   void anInvalidMasterIsCommentedOutWithItsOptions() throws Exception {
-    start(ORDERS);
-
     DurableState next =
         saveAfter(ORDERS + "sentinel monitor new 127.0.0.1 x 2\nsentinel parallel-syncs new 2\n");
 

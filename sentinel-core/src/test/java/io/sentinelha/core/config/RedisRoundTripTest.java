@@ -125,11 +125,6 @@ class RedisRoundTripTest {
     ConfigFile ours = home.open();
     ours.save(ours.config().state());
     assertThat(home.text(ConfigDirectory.MAIN).lines().filter(line -> !line.isEmpty()))
-        .containsExactlyElementsOf(
-            before
-                .replace("announce-ip \"10.0.0.1\"", "announce-ip 10.0.0.1")
-                .lines()
-                .filter(line -> !line.isEmpty())
-                .toList());
+        .containsExactlyElementsOf(before.lines().filter(line -> !line.isEmpty()).toList());
   }
 }

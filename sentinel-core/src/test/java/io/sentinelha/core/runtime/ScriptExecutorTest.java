@@ -38,7 +38,11 @@ final class ScriptExecutorTest {
   void start() {
     scripts =
         new ScriptExecutor(
-            folder, System::currentTimeMillis, this::hear, (r, w) -> counts.add(r + " " + w), millis -> {});
+            folder,
+            System::currentTimeMillis,
+            this::hear,
+            (r, w) -> counts.add(r + " " + w),
+            millis -> {});
   }
 
   private void hear(Notice notice) {

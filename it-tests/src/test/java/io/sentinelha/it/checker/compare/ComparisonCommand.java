@@ -71,7 +71,10 @@ public final class ComparisonCommand {
   private List<ComparedScenario> scenarios() {
     List<Long> all =
         seeds.isEmpty() ? LongStream.range(from, from + count).boxed().toList() : seeds;
-    return all.stream().distinct().map(seed -> ScenarioGenerator.draw(seed, incidents.orElse(2 - Math.floorMod(seed, 2)))).toList();
+    return all.stream()
+        .distinct()
+        .map(seed -> ScenarioGenerator.draw(seed, incidents.orElse(2 - Math.floorMod(seed, 2))))
+        .toList();
   }
 
   /** Prints a line for each scenario and a summary, and returns whether all of them passed. */

@@ -143,7 +143,8 @@ final class ComparisonVerdict {
 
   private void compareData() {
     if (product.keys() < reference.keys()) {
-      afterOneIncident("keys: %d are left instead of %d".formatted(product.keys(), reference.keys()));
+      afterOneIncident(
+          "keys: %d are left instead of %d".formatted(product.keys(), reference.keys()));
     }
     for (int phase = 0; phase < product.writes().size(); phase++) {
       Writes own = product.writes().get(phase);

@@ -47,7 +47,17 @@ final class ComparisonVerdictTest {
 
     ScenarioResult result() {
       return new ScenarioResult(
-          course, writes, keys, failovers, outages, erased, splitMillis, votedTwice, couldAcceptWrites, ending, isUnited);
+          course,
+          writes,
+          keys,
+          failovers,
+          outages,
+          erased,
+          splitMillis,
+          votedTwice,
+          couldAcceptWrites,
+          ending,
+          isUnited);
     }
   }
 

@@ -7,7 +7,6 @@ import io.sentinelha.it.checker.compare.ScenarioResult.MasterState;
 import io.sentinelha.it.checker.compare.ScenarioResult.Outage;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Polls a group from outside, and records its failovers and outages. */

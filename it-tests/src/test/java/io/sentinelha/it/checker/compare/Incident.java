@@ -103,7 +103,8 @@ record Incident(Kind kind, Target target, Length length, int answerMillis) {
 
   @Override
   public String toString() {
-    boolean isInstant = kind == Kind.RESET || (kind.isRoleCommand() && kind != Kind.REPLICAOF_OUTSIDE);
+    boolean isInstant =
+        kind == Kind.RESET || (kind.isRoleCommand() && kind != Kind.REPLICAOF_OUTSIDE);
     return ComparedScenario.label(kind)
         + (target == Target.GROUP ? "" : " " + ComparedScenario.label(target))
         + (isInstant ? "" : " (" + ComparedScenario.label(length) + ")")

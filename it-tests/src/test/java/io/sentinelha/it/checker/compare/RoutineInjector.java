@@ -79,7 +79,9 @@ final class RoutineInjector {
   }
 
   private void writeWhileMaster(ComparedServer server, int left) {
-    if (left == 0 || !server.isRunning() || group.namedMaster().filter(server::equals).isPresent()) {
+    if (left == 0
+        || !server.isRunning()
+        || group.namedMaster().filter(server::equals).isPresent()) {
       return;
     }
     clients.call(server.port, POLL_MILLIS, "SET", "stray" + left, "1");
