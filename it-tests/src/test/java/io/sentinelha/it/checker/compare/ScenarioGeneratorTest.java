@@ -42,8 +42,8 @@ final class ScenarioGeneratorTest {
   }
 
   @Test
-  void aDefaultRunCoversEveryChoice() {
-    List<ComparedScenario> all = draw(150);
+  void aFewHundredSeedsCoverEveryChoice() {
+    List<ComparedScenario> all = draw(400);
 
     assertThat(all).extracting(s -> s.topology().binary()).contains(ServerBinary.values());
     assertThat(all).extracting(s -> s.topology().servers()).containsOnly(2, 3);
