@@ -205,7 +205,7 @@ final class LiveOverview implements Overview, AutoCloseable {
       return new Judged(likely, true);
     }
     Optional<StopVerdict> proven =
-        group.flatMap(g -> verdict(seen.view(), g.provenSince(asked - FRESH_MILLIS), node));
+        group.flatMap(g -> verdict(seen.view(), g.provenSince(asked), node));
     return new Judged(proven, proven.equals(likely) || clock.getAsLong() >= asked + PROOF_MILLIS);
   }
 
