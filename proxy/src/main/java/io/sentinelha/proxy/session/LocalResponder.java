@@ -50,6 +50,9 @@ final class LocalResponder {
           requests.sent() < sentUntil ? Incident.OUTCOME_UNKNOWN : Incident.TIMED_OUT;
       if (kind.isLocal()) {
         handleLocally(kind);
+      } else if (incident == Incident.TIMED_OUT && isReadyCheck()) {
+        session.effects.count(incident);
+        session.close();
       } else if (kind.changesSession()) {
         // The commands behind it would run as the wrong user or in the wrong database.
         session.effects.count(incident);
@@ -63,6 +66,17 @@ final class LocalResponder {
       }
     }
     session.waitingSince = NEVER;
+  }
+
+  /**
+   * Whether the next request is the INFO with which a library tests a new connection. Without the
+   * proxy, the connection would have been refused. Libraries retry that, but may take an error as
+   * final.
+   */
+  private boolean isReadyCheck() {
+    return !session.reachedServer
+        && !session.transaction.isOpen()
+        && requests.nextName().equals("info");
   }
 
   /**

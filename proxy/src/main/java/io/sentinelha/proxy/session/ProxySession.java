@@ -99,6 +99,7 @@ public final class ProxySession {
 
   /** Takes over the buffer. */
   public void onServerData(ByteBuf data) {
+    session.reachedServer = true;
     session.replies.append(data);
     matcher.relay();
     dispatcher.advance();

@@ -124,6 +124,11 @@ final class RequestLog {
     return end;
   }
 
+  /** The command of the first unsent request, in lower case. */
+  String nextName() {
+    return CommandClassifier.keyword(scanner.arguments(sent, nextEnd, 1), 0);
+  }
+
   List<String> nextArguments() {
     return scanner.arguments(sent, nextEnd, Integer.MAX_VALUE);
   }

@@ -23,6 +23,9 @@ final class SessionContext {
   boolean held;
   boolean inputEnded;
 
+  /** Whether a server has ever answered in this session. */
+  boolean reachedServer;
+
   /** Whether the client takes its replies as fast as they come. */
   boolean clientReads = true;
 

@@ -65,6 +65,30 @@ final class FailedRequestTest {
       assertDisconnectedSilently(proxy);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"info", "INFO persistence"})
+    void readyCheckThatFindsNoServerIsDisconnected(String command) {
+      waitInVain(proxy, command);
+
+      assertDisconnectedSilently(proxy);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"PING", "INCR a"})
+    void otherFirstRequestThatFindsNoServerGetsAnError(String command) {
+      waitInVain(proxy, command);
+
+      assertThat(proxy.run()).isEqualTo(ProxyReplies.NO_SERVER);
+    }
+
+    @Test
+    void infoOfASessionThatHasBeenServedGetsAnError() {
+      proxy.call("PING");
+      waitInVain(proxy, "INFO");
+
+      assertThat(proxy.run()).isEqualTo(ProxyReplies.NO_SERVER);
+    }
+
     @Test
     void queuedBlockingCommandFailsWithItsTransaction() {
       waitInVain(proxy, "MULTI");
