@@ -38,13 +38,17 @@ final class Listeners {
   private final ProxyConfig config;
   private final List<Channel> ports = new ArrayList<>();
   private final List<UnixListener> sockets = new ArrayList<>();
+  private boolean closed;
 
   Listeners(ProxyResources resources) {
     this.resources = resources;
     this.config = resources.config;
   }
 
-  void open(MasterService service) throws ListenException {
+  synchronized void open(MasterService service) throws ListenException {
+    if (closed) {
+      return;
+    }
     MasterSection master = service.section;
     listen(service, master.port, false, false);
     listen(service, master.tlsPort, false, true);
@@ -127,7 +131,8 @@ final class Listeners {
     client.pipeline().addLast(new ProxiedClient(group, client, toReplicas));
   }
 
-  void close() {
+  synchronized void close() {
+    closed = true;
     ports.forEach(port -> port.close().awaitUninterruptibly());
     sockets.forEach(socket -> socket.close(CLOSE_MILLIS));
   }

@@ -28,6 +28,8 @@ public final class ProxyServer implements AutoCloseable {
   private final ProxyResources resources;
   private final List<MasterService> services = new ArrayList<>();
   private final Listeners listeners;
+  private final List<MasterService> notListening = new ArrayList<>();
+  private final CompletableFuture<Boolean> listening = new CompletableFuture<>();
   private final CountDownLatch drained = new CountDownLatch(1);
   private volatile List<ProxyStatus> status = List.of();
   private volatile long tickedAt;
@@ -39,7 +41,10 @@ public final class ProxyServer implements AutoCloseable {
     this.listeners = new Listeners(resources);
   }
 
-  /** Listens on all ports. The proxy starts even if no supervisor is reachable yet. */
+  /**
+   * Starts even if no supervisor is reachable yet. Listens on all ports, except that {@code
+   * reuse-port} defers this: see {@link #listening}.
+   */
   public static ProxyServer start(ProxyConfig config) throws ListenException, ProxyConfigException {
     ProxyServer proxy = new ProxyServer(config);
     try {
@@ -64,7 +69,16 @@ public final class ProxyServer implements AutoCloseable {
       MasterService service = new MasterService(resources, master);
       services.add(service);
       service.groups.values().forEach(SessionGroup::start);
-      listeners.open(service);
+      if (config.sharesPorts()) {
+        notListening.add(service);
+        log.info(
+            "Not listening for {} until a supervisor names its master, because of reuse-port."
+                + " If this lasts, check the master's name, the login and the sentinels {}",
+            master.name,
+            master.supervisors());
+      } else {
+        listeners.open(service);
+      }
     }
     status = services.stream().map(MasterService::status).toList();
     var control = resources.control;
@@ -127,11 +141,40 @@ public final class ProxyServer implements AutoCloseable {
 
   private void tick() {
     services.forEach(MasterService::tick);
+    listenForKnownMasters();
     status = services.stream().map(MasterService::status).toList();
     tickedAt = resources.nowMillis();
     if (stopping && resources.clients.get() == 0) {
       drained.countDown();
     }
+  }
+
+  /** A shared port would take clients from a proxy that can serve them. */
+  private void listenForKnownMasters() {
+    if (listening.isDone()) {
+      return;
+    }
+    try {
+      for (MasterService service : List.copyOf(notListening)) {
+        if (service.status().address().isPresent()) {
+          listeners.open(service);
+          notListening.remove(service);
+        }
+      }
+      if (notListening.isEmpty()) {
+        listening.complete(true);
+      }
+    } catch (ListenException | IllegalArgumentException e) {
+      listening.completeExceptionally(e);
+    }
+  }
+
+  /**
+   * Completes when all ports are open, and fails if one cannot be opened. With {@code reuse-port},
+   * a master's ports open once a supervisor has named it.
+   */
+  public CompletableFuture<?> listening() {
+    return listening.copy();
   }
 
   /** One entry for each master, at most a few milliseconds old. */

@@ -9,7 +9,11 @@ import io.sentinelha.resp.client.RespClient;
 import io.sentinelha.testkit.FreePorts;
 import io.sentinelha.testkit.TestAuthority;
 import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.net.SocketTimeoutException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -144,6 +148,29 @@ final class ProxyServerTest {
     assertThatThrownBy(() -> call("INCR", "a"))
         .isInstanceOf(IOException.class)
         .isNotInstanceOf(SocketTimeoutException.class);
+  }
+
+  @Test
+  void sharedPortOpensOnlyOnceItsMasterIsKnown(@TempDir Path directory) throws Exception {
+    masterPort.set(startMaster(OK).port());
+    ScriptedNode supervisor = open(new ScriptedNode(sockets, this::answerAsSupervisor));
+    ScriptedNode silent = open(new ScriptedNode(sockets, command -> ScriptedNode.NO_ANSWER));
+    proxyPort = FreePorts.next();
+    int closedPort = FreePorts.next();
+    String section = "master %s\nport %d\nsentinels 127.0.0.1:%d\n";
+    Path file = directory.resolve("proxy.conf");
+    Files.writeString(
+        file,
+        "reuse-port yes\nio-threads 1\n"
+            + section.formatted("m", proxyPort, supervisor.port())
+            + section.formatted("unknown", closedPort, silent.port()));
+    ProxyServer proxy = open(ProxyServer.start(ProxyConfig.of(List.of(file.toString()))));
+    until(() -> proxy.status().get(0).available());
+
+    assertThat(call("INCR", "a")).isEqualTo("1");
+    assertThatThrownBy(() -> new Socket(InetAddress.getLoopbackAddress(), closedPort).close())
+        .isInstanceOf(ConnectException.class);
+    assertThat(proxy.listening()).isNotDone();
   }
 
   @Test

@@ -16,9 +16,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -50,7 +53,12 @@ import picocli.CommandLine.Parameters;
 final class ProxyCommand implements Callable<Integer> {
   private static final Logger log = LoggerFactory.getLogger("sentinel");
 
+  /** Below the unit's TimeoutStartSec, so that systemd spares a proxy that awaits supervisors. */
+  private static final long START_SECONDS = 30;
+
   private enum Signal {
+    LISTENING,
+    STILL_WAITING,
     RELOAD,
     STOP
   }
@@ -100,18 +108,36 @@ final class ProxyCommand implements Callable<Integer> {
       Runnable stop = () -> signals.add(Signal.STOP);
       GracefulShutdown.PROCESS.registerSignalHandlers(stop, stop);
       log.info("Sentinel HA {} proxy, PID: {}", Version.text(), ProcessHandle.current().pid());
-      log.info("Ready to accept connections");
       SystemdNotifier systemd = SystemdNotifier.of(Supervision.AUTO);
-      systemd.ready("Ready to accept connections");
+      var listening = proxy.listening();
+      var unused = listening.whenComplete((open, failure) -> signals.add(Signal.LISTENING));
+      CompletableFuture.delayedExecutor(START_SECONDS, TimeUnit.SECONDS)
+          .execute(() -> signals.add(Signal.STILL_WAITING));
       for (Signal signal; (signal = signals.poll(1, TimeUnit.SECONDS)) != Signal.STOP; ) {
         if (signal == Signal.RELOAD) {
           reload(proxy);
+        } else if (signal == Signal.LISTENING) {
+          throwIfFailed(listening);
+          log.info("Ready to accept connections");
+          systemd.ready("Ready to accept connections");
+        } else if (signal == Signal.STILL_WAITING && !listening.isDone()) {
+          log.warn("Some ports are still closed: no supervisor has named their master");
+          systemd.ready("Waiting for a supervisor to name the master");
         }
         http = http.isPresent() ? http : openHttp(config, proxy, false);
       }
       systemd.stopping();
     } finally {
       http.ifPresent(HttpEndpoint::close); // Last, so that /readyz reports the shutdown.
+    }
+  }
+
+  private static void throwIfFailed(CompletableFuture<?> listening)
+      throws IOException, InterruptedException {
+    try {
+      listening.get();
+    } catch (ExecutionException e) {
+      throw new IOException(Objects.requireNonNullElse(e.getCause(), e).getMessage(), e);
     }
   }
 

@@ -342,10 +342,12 @@ final class ProxyTest {
     arguments.addAll(List.of("--reuse-port", "yes", "--moving-host", "127.0.0.1"));
     ProxyServer old = ProxyServer.start(ProxyConfig.of(arguments));
     try (RedisClient lettuce = RedisClient.create("redis://127.0.0.1:" + port)) {
+      RunningProxy.until(old::isReady);
       var connection = lettuce.connect();
       var redis = connection.sync();
       redis.set("replaced", "0");
       try (ProxyServer next = ProxyServer.start(ProxyConfig.of(arguments))) {
+        RunningProxy.until(next::isReady);
         var stopped = CompletableFuture.runAsync(old::close);
         for (long n = 1; !stopped.isDone() || next.status().get(0).requests() < 10; n++) {
           assertThat(redis.incr("replaced")).isEqualTo(n);
