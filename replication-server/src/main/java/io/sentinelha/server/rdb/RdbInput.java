@@ -256,6 +256,36 @@ public final class RdbInput {
     };
   }
 
+  /** Passes over a string in constant memory, and returns its uncompressed length. */
+  long skipString() throws IOException {
+    int first = u8();
+    if (first == FIRST_SPECIAL + 3) {
+      long packed = length();
+      long plain = length();
+      skip(packed);
+      return plain;
+    }
+    if (first > FIRST_SPECIAL + 3) {
+      throw corrupt("unknown string encoding " + first);
+    }
+    long length = first >= FIRST_SPECIAL ? 1L << (first - FIRST_SPECIAL) : length(first);
+    skip(length);
+    return length;
+  }
+
+  void skip(long count) throws IOException {
+    if (count < 0 || count > remaining()) {
+      throw corrupt(
+          "unexpected end of the dump: " + Long.toUnsignedString(count) + " bytes should follow");
+    }
+    for (long left = count; left > 0; ) {
+      ensureBuffered(1);
+      int part = (int) Math.min(left, end - at);
+      at += part;
+      left -= part;
+    }
+  }
+
   /**
    * Like {@link #string()}, but into a reusable buffer, which avoids allocation for short strings.
    */

@@ -140,7 +140,7 @@ public final class RdbReader {
   }
 
   /** A module's ID has nine characters of six bits, and then ten bits for its version. */
-  private static String moduleName(long id) {
+  static String moduleName(long id) {
     StringBuilder name = new StringBuilder();
     for (int shift = Long.SIZE - 6; shift >= 10; shift -= 6) {
       name.append(MODULE_CHARACTERS.charAt((int) (id >>> shift) & 63));

@@ -1,0 +1,205 @@
+package io.sentinelha.server.rdb;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.sentinelha.resp.Bytes;
+import io.sentinelha.server.store.collection.EncodingLimits;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lists the keys of an RDB file and the positions of their values. Unlike {@link RdbReader} it
+ * decodes no value, so its memory is constant, and it also accepts types that the bundled server
+ * lacks.
+ */
+public final class RdbScanner {
+
+  public static final int ABSENT = -1;
+
+  /**
+   * One key. The bytes from {@code start} to {@code end} follow the type in a DUMP payload.
+   *
+   * @param expireAt milliseconds since 1970; like the next two, it may be {@link #ABSENT}
+   * @param moduleType the name of a module's data type; empty for a built-in type
+   * @param memory a low estimate for the value; 0 for an empty collection, which servers drop
+   */
+  public record Key(
+      long database,
+      Bytes name,
+      long expireAt,
+      long idleSeconds,
+      int frequency,
+      int type,
+      String moduleType,
+      long start,
+      long end,
+      long memory) {}
+
+  /** The file is intact as far as it was read, but has content whose length cannot be known. */
+  public static final class UnsupportedContentException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    UnsupportedContentException(String what) {
+      super(what);
+    }
+  }
+
+  private final RdbInput in;
+  private final RdbVersion version;
+  private final RdbValueSkipper values;
+  private final List<byte[]> libraries = new ArrayList<>();
+  private final Set<String> modulesWithOwnData = new TreeSet<>();
+
+  private long database;
+  private Optional<Long> createdAtSeconds = Optional.empty();
+  private Optional<Long> usedMemory = Optional.empty();
+  private boolean hasChecksum;
+
+  /** Reads the header. */
+  public RdbScanner(RdbInput in) throws IOException {
+    this.in = in;
+    this.version = RdbVersion.read(in);
+    this.values = new RdbValueSkipper(in, version);
+  }
+
+  /** Returns the next key, or null once the end has been reached and the checksum verified. */
+  public @Nullable Key next() throws IOException {
+    long expireAt = ABSENT;
+    long idleSeconds = ABSENT;
+    int frequency = ABSENT;
+    while (true) {
+      int type = in.u8();
+      switch (type) {
+        case RdbTypes.AUX -> auxiliaryField();
+        case RdbTypes.SELECT -> database = in.length();
+        case RdbTypes.RESIZE -> values.numbers(2);
+        case RdbTypes.SLOT_INFO -> values.numbers(3);
+        case RdbTypes.EXPIRE_MILLIS -> expireAt = in.i64();
+        case RdbTypes.EXPIRE_SECONDS -> expireAt = 1000L * in.i32();
+        case RdbTypes.IDLE -> idleSeconds = Math.max(0, in.length());
+        case RdbTypes.FREQUENCY -> frequency = in.u8();
+        case RdbTypes.FUNCTION -> libraries.add(in.string());
+        case RdbTypes.MODULE_AUX -> {
+          modulesWithOwnData.add(RdbReader.moduleName(in.length()));
+          values.numbers(2);
+          values.moduleData();
+        }
+        case RdbTypes.OLD_FUNCTION ->
+            throw new UnsupportedContentException("a function of a release candidate of Redis 7.0");
+        case RdbTypes.MODULE ->
+            throw new UnsupportedContentException(
+                "a module value of a release candidate of Redis 4.0");
+        case RdbTypes.SLOT_IMPORT_OR_KEY_METADATA ->
+            throw new UnsupportedContentException(
+                version.isValkey()
+                    ? "an unfinished import of cluster slots"
+                    : "key metadata of a module");
+        case RdbTypes.END -> {
+          verifyChecksum();
+          return null;
+        }
+        default -> {
+          return key(type, expireAt, idleSeconds, frequency);
+        }
+      }
+    }
+  }
+
+  private Key key(int type, long expireAt, long idleSeconds, int frequency) throws IOException {
+    Bytes name = Bytes.of(in.string());
+    long start = in.offset();
+    String moduleType = type == RdbTypes.MODULE_2 ? RdbReader.moduleName(in.length()) : "";
+    long memory = moduleType.isEmpty() ? values.value(type) : 1 + values.moduleData();
+    return new Key(
+        database,
+        name,
+        expireAt,
+        idleSeconds,
+        frequency,
+        type,
+        moduleType,
+        start,
+        in.offset(),
+        memory);
+  }
+
+  private void auxiliaryField() throws IOException {
+    switch (new String(in.string(), UTF_8)) {
+      case "ctime" -> createdAtSeconds = number();
+      case "used-mem" -> usedMemory = number();
+      default -> in.skipString();
+    }
+  }
+
+  private Optional<Long> number() throws IOException {
+    return Optional.of(new String(in.string(), UTF_8))
+        .filter(text -> text.matches("\\d{1,15}"))
+        .map(Long::valueOf);
+  }
+
+  private void verifyChecksum() throws IOException {
+    if (version.hasChecksum()) {
+      long computed = in.checksum();
+      long stored = in.i64();
+      hasChecksum = stored != 0;
+      if (hasChecksum && stored != computed) {
+        throw in.corrupt("wrong checksum");
+      }
+    }
+  }
+
+  /**
+   * Decodes a key's value, unless the bundled server lacks its type, to find damage that no
+   * checksum can show.
+   *
+   * @throws IOException if the value is damaged
+   */
+  public void validate(Key key, byte[] value) throws IOException {
+    RdbInput input = RdbInput.of(value, 0, value.length);
+    if (key.type() == RdbTypes.STRING) {
+      input.string();
+    } else if (key.type() != RdbTypes.MODULE_2 && key.type() != RdbTypes.ARRAY) {
+      new RdbValueReader(new EncodingLimits(new SplittableRandom(0)), input)
+          .read(key.type(), version);
+    }
+  }
+
+  public RdbVersion version() {
+    return version;
+  }
+
+  /** The number of bytes consumed. */
+  public long offset() {
+    return in.offset();
+  }
+
+  /** False also before the end has been reached. */
+  public boolean hasChecksum() {
+    return hasChecksum;
+  }
+
+  /** The sources of the function libraries so far. */
+  public List<byte[]> libraries() {
+    return List.copyOf(libraries);
+  }
+
+  /** The modules that stored data outside of keys, such as index definitions. */
+  public List<String> modulesWithOwnData() {
+    return List.copyOf(modulesWithOwnData);
+  }
+
+  public Optional<Long> createdAtSeconds() {
+    return createdAtSeconds;
+  }
+
+  /** The bytes that the server used when it wrote the file. */
+  public Optional<Long> usedMemory() {
+    return usedMemory;
+  }
+}
