@@ -11,6 +11,7 @@ import io.sentinelha.bench.server.UsersBench;
 import io.sentinelha.bench.supervisor.FailoverBench;
 import io.sentinelha.bench.supervisor.FootprintBench;
 import io.sentinelha.bench.supervisor.RestartsBench;
+import io.sentinelha.bench.supervisor.RestoreBench;
 import io.sentinelha.bench.supervisor.ScaleBench;
 import io.sentinelha.bench.supervisor.SwitchoverBench;
 import io.sentinelha.bench.support.RunDirectories;
@@ -28,6 +29,7 @@ import picocli.CommandLine.Command;
       FailoverBench.class,
       SwitchoverBench.class,
       RestartsBench.class,
+      RestoreBench.class,
       ScaleBench.class,
       FootprintBench.class,
       ServerBench.class,

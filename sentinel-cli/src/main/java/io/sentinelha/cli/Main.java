@@ -1,6 +1,8 @@
 package io.sentinelha.cli;
 
 import io.sentinelha.cli.base.CommandFailedException;
+import io.sentinelha.cli.backup.RestoreCommand;
+import io.sentinelha.cli.backup.BackupCommand;
 import io.sentinelha.cli.control.ClusterCommand;
 import io.sentinelha.cli.control.DiscoveryCommand;
 import io.sentinelha.cli.control.FailoverCommand;
@@ -104,6 +106,8 @@ import picocli.CommandLine.ParseResult;
       RemoveCommands.Supervisor.class,
       ResetCommand.class,
       CallCommand.class,
+      BackupCommand.class,
+      RestoreCommand.class,
       CheckQuorumCommand.class,
       QueryCommands.Masters.class,
       QueryCommands.Replicas.class,

@@ -194,15 +194,19 @@ public final class ConnectionOptions {
 
   /** Returns the same TLS options for a data node, with the login for data nodes. */
   public ConnectionOptions node(Endpoint address) {
+    ConnectionOptions other = at(address);
+    other.isDataNode = true;
+    other.otherLogin = Optional.of(serverLogin());
+    return other;
+  }
+
+  /** The login for data nodes, from the environment or else the profile. */
+  Credentials serverLogin() {
     Credentials variables =
         Credentials.NONE
             .withUser(System.getenv().getOrDefault("MASTER_USER", ""))
             .withPassword(System.getenv().getOrDefault("MASTER_PASSWORD", ""));
-    ConnectionOptions other = at(address);
-    other.isDataNode = true;
-    other.otherLogin =
-        Optional.of(variables.password().isPresent() ? variables : savedServerLogin());
-    return other;
+    return variables.password().isPresent() ? variables : savedServerLogin();
   }
 
   /** Returns the options for the same addresses, with another login. */

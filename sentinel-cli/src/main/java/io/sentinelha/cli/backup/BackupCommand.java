@@ -1,0 +1,219 @@
+package io.sentinelha.cli.backup;
+
+import static java.util.Objects.requireNonNull;
+
+import io.sentinelha.cli.base.ClientCommand;
+import io.sentinelha.cli.base.CommandFailedException;
+import io.sentinelha.cli.base.MasterName;
+import io.sentinelha.cli.data.DataGroup;
+import io.sentinelha.cli.data.GroupAddresses;
+import io.sentinelha.cli.data.InterruptHook;
+import io.sentinelha.cli.data.NodeConnection;
+import io.sentinelha.cli.data.Terminal;
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.TextValidator;
+import io.sentinelha.resp.file.AtomicFile;
+import io.sentinelha.resp.file.FileOps;
+import io.sentinelha.resp.lines.IoReason;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The {@code backup} command: saves a replica's snapshot as an RDB file. */
+@Command(
+    name = "backup",
+    description = {
+      "Saves a snapshot of a group's data as an RDB file.",
+      "",
+      "The snapshot comes from a replica that has every write made before the command started."
+          + " The file gets its name only after it has been verified, and only its owner may"
+          + " read it. On the data nodes, the user needs INFO, REPLCONF and SYNC."
+    },
+    exitCodeList = {"0:the backup is complete and verified", ClientCommand.NO_SUCH_MASTER},
+    footer = {
+      "  sentinel backup mymaster backup.rdb",
+      "  sentinel backup mymaster - | rclone rcat remote:backups/today.rdb"
+    })
+public final class BackupCommand extends ClientCommand {
+
+  private static final Duration CATCH_UP = Duration.ofSeconds(10);
+
+  @Mixin private MasterName.Leading master = new MasterName.Leading();
+
+  @Parameters(
+      index = "1",
+      arity = "0..1",
+      paramLabel = "FILE",
+      hideParamSyntax = true,
+      description = "The file to write, or - for standard output.")
+  private Optional<String> argument = Optional.empty();
+
+  @Option(
+      names = "--from",
+      paramLabel = "HOST:PORT",
+      description = "Take the snapshot from this node, even if it is the master or lags behind.")
+  private Optional<String> from = Optional.empty();
+
+  @Option(names = "--yes", description = "Replace an existing file without asking.")
+  private boolean yes;
+
+  @Override
+  public Integer call() {
+    String name = master.get();
+    List<String> files = master.following(argument.stream().toList());
+    if (files.size() != 1) {
+      throw usageError("give one FILE after the master's name");
+    }
+    String file = files.get(0);
+    boolean isStream = file.equals("-");
+    if (isStream && (target.wantsJson() || Terminal.console().isPresent())) {
+      throw usageError("with -, redirect standard output to a file or a pipe, and omit --json");
+    }
+    Optional<Path> path = isStream ? Optional.empty() : Optional.of(destination(file));
+    GroupAddresses addresses = new GroupAddresses(target, name);
+    Endpoint source = from.isPresent() ? named(addresses, from.get()) : currentReplica(addresses);
+    SnapshotDownload.Result result;
+    try {
+      result =
+          path.isPresent()
+              ? save(source, path.get())
+              : download(source, new FileOutputStream(FileDescriptor.out));
+    } catch (UncheckedIOException e) {
+      throw cannotWrite(isStream ? "standard output" : file, requireNonNull(e.getCause()));
+    } catch (IOException e) {
+      throw cannotWrite(file, e);
+    }
+    report(name, source, file, result);
+    return 0;
+  }
+
+  private Path destination(String file) {
+    Path path = Path.of(file).toAbsolutePath();
+    if (!Files.exists(path)) {
+      return path;
+    }
+    if (!Files.isRegularFile(path)) {
+      throw usageError("'" + file + "' is not a regular file: name one, or - for standard output");
+    }
+    Terminal.requireConsent("this replaces the file " + TextValidator.visible(file), yes);
+    try {
+      return path.toRealPath();
+    } catch (IOException e) {
+      throw cannotWrite(file, e);
+    }
+  }
+
+  private Endpoint named(GroupAddresses addresses, String text) {
+    Endpoint node =
+        Endpoint.parse(text)
+            .orElseThrow(() -> usageError("--from must be HOST:PORT: got '" + text + "'"));
+    if (!node.equals(addresses.master()) && !addresses.nodes().contains(node)) {
+      throw new CommandFailedException(
+          node + " is not a node of this group; 'sentinel status' lists their addresses");
+    }
+    return node;
+  }
+
+  private static Endpoint currentReplica(GroupAddresses addresses) {
+    try (DataGroup group = DataGroup.connect(addresses)) {
+      ReplicationPosition now = ReplicationPosition.of(group.master().info());
+      List<String> reasons = new ArrayList<>();
+      group.missing().forEach((node, why) -> reasons.add("\n  " + node + ": " + why));
+      List<NodeConnection> candidates = new ArrayList<>(group.replicas());
+      // Spare the replicas that a failover would promote.
+      candidates.sort(Comparator.comparing(replica -> replica.number("slave_priority") != 0));
+      for (NodeConnection replica : candidates) {
+        try {
+          if (now.awaitOn(replica, CATCH_UP)) {
+            return replica.address();
+          }
+          reasons.add("\n  " + replica.address() + ": it lacks the master's latest writes");
+        } catch (IOException e) {
+          reasons.add("\n  " + replica.address() + ": " + NodeConnection.reason(e));
+        }
+      }
+      throw new CommandFailedException(
+          "no backup was made, because no replica is current.%s\nTo take it from the master, add --from %s"
+              .formatted(String.join("", reasons), group.master().address()));
+    }
+  }
+
+  private SnapshotDownload.Result save(Endpoint source, Path path) throws IOException {
+    AtomicFile file = new AtomicFile(FileOps.DISK, path);
+    file.deleteLeftovers();
+    Path temporary = FileOps.DISK.createTemporary(path);
+    InterruptHook hook = InterruptHook.install(file::deleteLeftovers);
+    try {
+      SnapshotDownload.Result result;
+      try (OutputStream out = Files.newOutputStream(temporary)) {
+        result = download(source, out);
+      }
+      file.replaceWith(temporary);
+      return result;
+    } catch (AtomicFile.StepFailed e) {
+      throw e.error;
+    } finally {
+      hook.remove();
+      Files.deleteIfExists(temporary);
+    }
+  }
+
+  private SnapshotDownload.Result download(Endpoint source, OutputStream out) {
+    try (NodeConnection node = NodeConnection.open(target, source)) {
+      SnapshotDownload download;
+      try (ProgressBar waiting = ProgressBar.of(err(), "waiting for " + source, 0)) {
+        download = SnapshotDownload.request(node, () -> waiting.update(0));
+      }
+      try (ProgressBar bar = ProgressBar.of(err(), "receiving", download.size())) {
+        return download.copyTo(out, bar::update);
+      }
+    } catch (IOException e) {
+      throw NodeConnection.failure("no backup was made: " + source, e);
+    }
+  }
+
+  private static CommandFailedException cannotWrite(String file, IOException e) {
+    return new CommandFailedException(
+        TextValidator.visible("no backup was made: cannot write " + file + ": " + IoReason.of(e)));
+  }
+
+  private void report(String name, Endpoint source, String file, SnapshotDownload.Result result) {
+    if (result.keys().isEmpty()) {
+      err()
+          .println(
+              "warning: the backup is intact, but 'sentinel restore' of this release cannot read"
+                  + " it; a server can start from it");
+    }
+    String line =
+        "backed up %s from %s: %s%s"
+            .formatted(
+                name,
+                source,
+                result.keys().map(keys -> Amounts.keys(keys) + ", ").orElse(""),
+                Amounts.bytes(result.bytes()));
+    if (file.equals("-")) {
+      err().println(TextValidator.visible(line));
+      return;
+    }
+    Map<String, Object> fields = new HashMap<>();
+    fields.putAll(Map.of("name", name, "source", source.toString(), "file", file));
+    fields.put("bytes", result.bytes());
+    result.keys().ifPresent(keys -> fields.put("keys", keys));
+    printResult(line + " in " + file, "Backup", fields);
+  }
+}

@@ -1,0 +1,213 @@
+package io.sentinelha.cli.backup;
+
+import io.sentinelha.cli.backup.RestoreLog.Checkpoint;
+import io.sentinelha.cli.base.CommandFailedException;
+import io.sentinelha.cli.data.ErrorReplyException;
+import io.sentinelha.cli.data.GroupAddresses;
+import io.sentinelha.cli.data.NodeConnection;
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.server.rdb.RdbScanner;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
+
+/** Carries a restore through failovers, until the current master has the whole file. */
+final class RestoreRun {
+
+  /**
+   * A restore that reached the end of the file.
+   *
+   * @param problems why the group may still differ from the file; empty if every node has it all
+   */
+  record Result(long restored, long kept, List<String> problems) {}
+
+  /** Replies of a master that is being replaced, is starting, or waits for its replicas. */
+  private static final Set<String> TEMPORARY_ERRORS =
+      Set.of("READONLY", "NOREPLICAS", "UNCONFIRMED", "UNBLOCKED", "LOADING", "MASTERDOWN", "BUSY");
+
+  private static final long RETRY_NANOS = 250_000_000;
+  private static final Duration CATCH_UP = Duration.ofSeconds(10);
+  private static final int MAX_NAMED_KEYS = 5;
+
+  private final BackupFile file;
+  private final BackupContents contents;
+  private final RestoreScope scope;
+  private final GroupAddresses addresses;
+  private final Duration timeout;
+  private final ProgressBar bar;
+  private final RestoreLog log = new RestoreLog();
+  private final Set<String> rejectedKeys = new LinkedHashSet<>();
+
+  /** The count of evicted keys that each server process had when it was first used. */
+  private final Map<String, Long> evictedBefore = new LinkedHashMap<>();
+
+  /** When the master last answered a batch, or the command had other work than waiting. */
+  private volatile long activeAt = System.nanoTime();
+
+  /** Whether a master has answered a new batch since the last failure. */
+  private boolean hasAdvanced = true;
+
+  private volatile long answeredKeys;
+
+  RestoreRun(
+      BackupFile file,
+      BackupContents contents,
+      RestoreScope scope,
+      GroupAddresses addresses,
+      Duration timeout,
+      ProgressBar bar) {
+    this.file = file;
+    this.contents = contents;
+    this.scope = scope;
+    this.addresses = addresses;
+    this.timeout = timeout;
+    this.bar = bar;
+  }
+
+  /** What to tell the operator if the restore ends now. May be called from any thread. */
+  String incomplete() {
+    return "The restore is incomplete: about %s of %s were restored. Run the command again%s."
+        .formatted(
+            Amounts.number(answeredKeys),
+            Amounts.keys(contents.keys()),
+            scope.replaces() || scope.pattern().isPresent() ? "" : " with --replace");
+  }
+
+  Result run() {
+    String reported = "";
+    long failingSince = 0;
+    while (true) {
+      String obstacle;
+      try {
+        return attempt(addresses.master());
+      } catch (IOException e) {
+        obstacle = String.valueOf(e.getMessage());
+      } catch (CommandFailedException e) {
+        if (e.status() != CommandFailedException.UNREACHABLE) {
+          throw new CommandFailedException(e.status(), e.text() + "\n" + incomplete());
+        }
+        obstacle = e.text();
+      }
+      if (hasAdvanced) {
+        failingSince = System.nanoTime();
+        hasAdvanced = false;
+      }
+      if (System.nanoTime() - failingSince > timeout.toNanos()) {
+        throw new CommandFailedException(
+            "gave up after --timeout: " + obstacle + "\n" + incomplete());
+      }
+      if (!obstacle.equals(reported)) {
+        bar.note(obstacle + "; waiting for a master that accepts writes");
+        reported = obstacle;
+      }
+      LockSupport.parkNanos(RETRY_NANOS);
+    }
+  }
+
+  /** Throws an IOException that names the master if another attempt may succeed. */
+  private Result attempt(Endpoint address) throws IOException {
+    try (NodeConnection master = NodeConnection.open(addresses.options(), address)) {
+      if (!master.isMaster() || master.number("loading") != 0) {
+        throw new IOException("it is a replica, or still loading");
+      }
+      activeAt = System.nanoTime();
+      MasterWatchdog watchdog =
+          MasterWatchdog.start(
+              addresses, master, () -> System.nanoTime() - activeAt > timeout.toNanos());
+      try {
+        Result result = verify(master, send(master));
+        if (watchdog.isReplaced()) {
+          throw new IOException("it is no longer the master");
+        }
+        return result;
+      } catch (IOException e) {
+        throw watchdog.verdict().map(IOException::new).orElse(e);
+      } finally {
+        watchdog.stop();
+      }
+    } catch (IOException e) {
+      if (e instanceof ErrorReplyException reply && !TEMPORARY_ERRORS.contains(reply.code())) {
+        throw NodeConnection.failure("the master " + address, e);
+      }
+      throw new IOException(address + ": " + NodeConnection.reason(e), e);
+    }
+  }
+
+  private Checkpoint send(NodeConnection master) throws IOException {
+    evictedBefore.putIfAbsent(runId(master), master.number("evicted_keys"));
+    log.rewindTo(master.info());
+    RestoreSession session =
+        new RestoreSession(file, contents, scope, master, this::onCheckpoint, this::onRejected);
+    Optional<Checkpoint> last = log.last();
+    return session.send(
+        last.isPresent() ? last.get() : session.prepare(), () -> activeAt = System.nanoTime());
+  }
+
+  private static String runId(NodeConnection node) {
+    return node.info().getOrDefault("run_id", "");
+  }
+
+  private void onCheckpoint(Checkpoint checkpoint) {
+    activeAt = System.nanoTime();
+    if (checkpoint.offset() > log.last().map(Checkpoint::offset).orElse(0L)) {
+      hasAdvanced = true;
+    }
+    log.add(checkpoint);
+    answeredKeys = checkpoint.restored();
+    bar.update(checkpoint.offset());
+  }
+
+  private void onRejected(RdbScanner.Key key) {
+    if (rejectedKeys.size() < MAX_NAMED_KEYS) {
+      rejectedKeys.add(BackupContents.quoted(key));
+    }
+  }
+
+  private Result verify(NodeConnection master, Checkpoint end) throws IOException {
+    List<String> problems = new ArrayList<>();
+    for (Endpoint node : replicasOf(master, problems)) {
+      try (NodeConnection replica = NodeConnection.open(addresses.options(), node)) {
+        if (!end.position().awaitOn(replica, CATCH_UP)) {
+          problems.add(node + " does not have all of it yet; see 'sentinel status'");
+        }
+      } catch (IOException e) {
+        problems.add(
+            "%s could not be reached (%s); it gets the data when it replicates again"
+                .formatted(node, NodeConnection.reason(e)));
+      }
+      activeAt = System.nanoTime();
+    }
+    master.refresh();
+    if (!master.isMaster()) {
+      throw new IOException("it is no longer the master");
+    }
+    long evicted = master.number("evicted_keys") - evictedBefore.getOrDefault(runId(master), 0L);
+    if (evicted > 0) {
+      problems.add(
+          "the master evicted %s meanwhile; raise maxmemory, and restore again"
+              .formatted(Amounts.keys(evicted)));
+    }
+    if (end.rejected() > 0) {
+      problems.add(
+          "the master could not decode %s, such as %s"
+              .formatted(Amounts.keys(end.rejected()), String.join(", ", rejectedKeys)));
+    }
+    return new Result(end.restored(), end.kept(), problems);
+  }
+
+  private List<Endpoint> replicasOf(NodeConnection master, List<String> problems) {
+    try {
+      return addresses.nodes().stream().filter(node -> !node.equals(master.address())).toList();
+    } catch (CommandFailedException e) {
+      problems.add("the replicas were not checked: " + e.text());
+      return List.of();
+    }
+  }
+}
