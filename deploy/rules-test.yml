@@ -251,6 +251,18 @@ tests:
           - labels: 'ALERTS{alertname="SentinelSecondMaster", alertstate="firing", severity="critical", job="sentinel", master_name="m"}'
             value: 1
       - { eval_time: 17m, expr: *firing }
+  - name: a replica has other settings
+    interval: 1m
+    input_series:
+      - { series: 'sentinelha_master_findings{job="sentinel", instance="a", master_name="m", code="setting-drift", severity="warning"}', values: '_x5 1x20 stale' }
+    promql_expr_test:
+      - { eval_time: 14m, expr: *firing }
+      - eval_time: 22m
+        expr: *firing
+        exp_samples:
+          - labels: 'ALERTS{alertname="SentinelNodesDiffer", alertstate="firing", severity="warning", job="sentinel", master_name="m"}'
+            value: 1
+      - { eval_time: 28m, expr: *firing }
   - name: a replica does not replicate
     interval: 1m
     input_series:

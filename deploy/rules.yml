@@ -127,11 +127,17 @@ groups:
         for: 5m
         annotations:
           summary: "{{ $value }} of the supervisors report {{ $labels.code }}. Run: sentinel status"
+      - alert: SentinelNodesDiffer
+        expr: group by (job, master_name) (sentinelha_master_findings{code=~"setting-drift|acl-users"})
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: "A failover of {{ $labels.master_name }} would change settings or users. Run: sentinel status"
       # Any other finding, even if only one supervisor has it.
       - alert: SentinelDegraded
         expr: >-
           group by (job, master_name) (
-          sentinelha_master_findings{code!~"paused|supervisor-.*"}
+          sentinelha_master_findings{code!~"paused|setting-drift|acl-users|supervisor-.*"}
           or (sentinelha_master_findings{code=~"supervisor-.*"}
           unless on (job) ALERTS{alertname=~"SentinelSupervisorDown|SentinelCannotVote"}))
           unless on (job, master_name)

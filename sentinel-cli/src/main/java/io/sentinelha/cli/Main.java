@@ -1,6 +1,10 @@
 package io.sentinelha.cli;
 
 import io.sentinelha.cli.base.CommandFailedException;
+import io.sentinelha.cli.settings.CopyConfigCommand;
+import io.sentinelha.cli.settings.RemoveUserCommand;
+import io.sentinelha.cli.settings.SetUserCommand;
+import io.sentinelha.cli.settings.SetServerCommand;
 import io.sentinelha.cli.backup.RestoreCommand;
 import io.sentinelha.cli.backup.BackupCommand;
 import io.sentinelha.cli.control.ClusterCommand;
@@ -108,6 +112,10 @@ import picocli.CommandLine.ParseResult;
       CallCommand.class,
       BackupCommand.class,
       RestoreCommand.class,
+      SetServerCommand.class,
+      SetUserCommand.class,
+      RemoveUserCommand.class,
+      CopyConfigCommand.class,
       CheckQuorumCommand.class,
       QueryCommands.Masters.class,
       QueryCommands.Replicas.class,
@@ -128,6 +136,7 @@ final class Main implements Runnable {
   private static final String RUN = "run";
   private static final String SERVER = "server";
   private static final String PROXY = "proxy";
+  private static final String SET_USER = "set-user";
 
   @CommandLine.Spec private CommandLine.Model.CommandSpec spec;
 
@@ -190,15 +199,17 @@ final class Main implements Runnable {
                     .setCommandName("sentinel " + name)
                     .setStopAtPositional(isDaemon(arguments))
                     .setExpandAtFiles(expandsAtFiles(arguments))
+                    // An ACL rule such as -hset is neither -h with a value nor a mistake.
+                    .setPosixClusteredShortOptionsAllowed(!name.equals(SET_USER))
                     .setUnmatchedOptionsArePositionalParams(
-                        name.equals(SERVER) || name.equals(PROXY)));
+                        List.of(SERVER, PROXY, SET_USER).contains(name)));
   }
 
   /** A password may begin with @, so where one can appear, only a leading @FILE counts. */
   private static boolean expandsAtFiles(List<String> arguments) {
     boolean mayHavePassword =
         isDaemon(arguments)
-            || List.of("set", "monitor", "call").contains(arguments.get(0))
+            || List.of("set-server", SET_USER, "set", "monitor", "call").contains(arguments.get(0))
             || !Collections.disjoint(arguments, List.of("-a", "--pass", "--password"));
     return !mayHavePassword || (arguments.size() > 1 && arguments.get(1).startsWith("@"));
   }

@@ -107,8 +107,10 @@ enum GroupFault {
     @Override
     void inject(BreakableGroup group) throws Exception {
       RespClient open = group.connect(group.master());
+      String before =
+          RespClient.toMap(open.call("CONFIG", "GET", "maxclients")).getOrDefault("maxclients", "");
       open.call("CONFIG", "SET", "maxclients", "1");
-      group.onRepair(() -> open.call("CONFIG", "SET", "maxclients", "500"));
+      group.onRepair(() -> open.call("CONFIG", "SET", "maxclients", before));
     }
   },
   MASTER_MADE_A_REPLICA(

@@ -70,7 +70,12 @@ public final class DoctorCommand extends ClientCommand {
         Set<String> seen = new HashSet<>();
         for (PrecheckItem item : PrecheckItem.fetch(session, name)) {
           boolean isNow = item.blocks() && item.master().equals(group.path("address").asText());
-          if (seen.add(item.code() + item.node() + item.remedy())) {
+          boolean isInStatus =
+              group
+                  .path("findings")
+                  .valueStream()
+                  .anyMatch(finding -> finding.path("text").asText().equals(item.text()));
+          if (!isInStatus && seen.add(item.code() + item.node() + item.remedy())) {
             String severity = isNow ? DiagnosticFinding.WARNING : DiagnosticFinding.ADVICE;
             String remedy =
                 survey.reports().get(0).complete(RemedyConnection.of(spec), item.remedy());

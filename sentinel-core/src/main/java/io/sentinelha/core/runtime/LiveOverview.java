@@ -35,6 +35,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -53,6 +54,7 @@ final class LiveOverview implements Overview, AutoCloseable {
   private static final long LONGEST_WAIT_MILLIS = 250;
   private static final long SWEEP_MILLIS = 1_000;
   private static final long FLEET_CONFIG_MILLIS = 10_000;
+  private static final long SCRAPED_DRIFT_MILLIS = 60_000;
   private static final long SCRAPE_WAIT_MILLIS = 25;
 
   /** Redis acknowledges once a second. */
@@ -73,6 +75,7 @@ final class LiveOverview implements Overview, AutoCloseable {
   private final ProcessObserver process;
   private final Supplier<NodeProbe> probe;
   private final HealthProbe healthProbe;
+  private final DriftProbe drift;
   private final AtomicLong sweepsUntil = new AtomicLong();
   private final OffsetSampler offsets = new OffsetSampler();
 
@@ -101,6 +104,7 @@ final class LiveOverview implements Overview, AutoCloseable {
     this.history = history;
     this.process = process;
     this.healthProbe = new HealthProbe(probe, clock);
+    this.drift = new DriftProbe(probe, clock);
     this.probe = probe;
   }
 
@@ -142,6 +146,11 @@ final class LiveOverview implements Overview, AutoCloseable {
     var voters = healthProbe.voters(view(), FRESH_MILLIS);
     CompletableFuture.allOf(
             voters,
+            drift.refresh(
+                view(),
+                select(view(), names),
+                withAdvice ? maxAge : SCRAPED_DRIFT_MILLIS,
+                () -> process.observe(view(), Map.of(), false)),
             healthProbe.readMinReplicas(select(view(), names), maxAge),
             healthProbe.resolveMasters(withAdvice ? select(view(), names) : List.of()),
             healthProbe.recheck(process.refusals(), maxAge))
@@ -151,7 +160,8 @@ final class LiveOverview implements Overview, AutoCloseable {
     SupervisorView current = seen.view();
     Observations observed =
         process.observe(current, Map.of(), withAdvice).with(evidence(current, names));
-    return HealthReport.of(current, select(current, names), seen.at(), observed);
+    return HealthReport.of(current, select(current, names), seen.at(), observed)
+        .with(drift::findings);
   }
 
   /** Call it every second: a status needs the offsets from before it was asked for. */
@@ -277,7 +287,13 @@ final class LiveOverview implements Overview, AutoCloseable {
 
   @Override
   public CompletableFuture<List<Precheck.Item>> precheck(PrimaryView master) {
-    return probe.get().precheck(master, process.observe(view(), Map.of(), false));
+    Observations observed = process.observe(view(), Map.of(), false);
+    return probe
+        .get()
+        .precheck(master, observed)
+        .thenCombine(
+            drift.precheck(master, observed),
+            (logins, settings) -> Stream.concat(logins.stream(), settings.stream()).toList());
   }
 
   private <T> CompletableFuture<T> afterInfo(Collection<String> names, Supplier<T> answer) {

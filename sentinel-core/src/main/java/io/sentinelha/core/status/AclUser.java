@@ -59,7 +59,7 @@ final class AclUser {
 
   /** Only meaningful within one release series: each prints the same rights in its own way. */
   boolean hasCommandsOf(AclUser other) {
-    Predicate<String> isCommand = rule -> rule.matches("\\(?[+-].*");
+    Predicate<String> isCommand = rule -> rule.matches("\\(?([+-]|db=).*");
     return rules(isCommand).equals(other.rules(isCommand));
   }
 

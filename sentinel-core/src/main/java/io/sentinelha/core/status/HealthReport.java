@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -48,6 +49,20 @@ public record HealthReport(
             .map(master -> HealthVerdict.of(new MasterFacts(view, master, now, observed)))
             .sorted(WORST_FIRST)
             .toList());
+  }
+
+  /** Adds findings about each master's group. */
+  public HealthReport with(Function<PrimaryView, List<Finding>> more) {
+    List<HealthVerdict> all = new ArrayList<>();
+    for (HealthVerdict verdict : masters) {
+      List<Finding> findings =
+          Stream.concat(verdict.findings().stream(), more.apply(verdict.master()).stream())
+              .sorted(Finding.WORST_FIRST)
+              .toList();
+      all.add(new HealthVerdict(verdict.master(), findings));
+    }
+    all.sort(WORST_FIRST);
+    return new HealthReport(view, now, connection, own, List.copyOf(all));
   }
 
   private static List<Finding> ofEngine(SupervisorView view) {

@@ -1,6 +1,5 @@
 package io.sentinelha.core.status;
 
-import static java.util.stream.Collectors.joining;
 
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.PrimarySettings;
@@ -10,9 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * Checks, for the master and each replica that could replace it, whether the other nodes can
@@ -222,46 +219,18 @@ public final class Precheck {
     if (master.users.isEmpty() || candidate.users.isEmpty()) {
       return;
     }
-    boolean isSameSeries =
-        master.version.flatMap(v -> candidate.version.map(v::isSameSeries)).orElse(false);
-    TreeSet<String> names = new TreeSet<>(master.users.get().keySet());
-    names.addAll(candidate.users.get().keySet());
-    List<String> blocking = new ArrayList<>();
-    List<String> harmless = new ArrayList<>();
-    for (String name : names) {
-      AclUser now = master.users.get().get(name);
-      AclUser then = candidate.users.get().get(name);
-      if (now == null || !now.isEnabled()) {
-        if (then != null && then.isEnabled()) {
-          harmless.add("'" + name + "' is enabled only on the replica");
-        }
-      } else if (then == null || !then.isEnabled()) {
-        blocking.add("'" + name + "' is missing or disabled");
-      } else if (!then.acceptsLoginsOf(now)) {
-        blocking.add("'" + name + "' has different passwords");
-      } else if (!then.hasPatternsOf(now) || (isSameSeries && !then.hasCommandsOf(now))) {
-        blocking.add("'" + name + "' has different permissions");
-      } else if (!now.acceptsLoginsOf(then)) {
-        harmless.add("'" + name + "' has an additional password");
-      }
-    }
-    String all = Stream.concat(blocking.stream(), harmless.stream()).collect(joining(", "));
-    if (!all.isEmpty()) {
-      usersDiffer(
-          candidate,
-          !blocking.isEmpty(),
-          "ACL users on %s differ from those on the master %s: %s"
-              .formatted(candidate.address, master.address, all),
-          "correct them with ACL SETUSER. To compare them: %s; %s"
-              .formatted(
-                  commands.redis(master.address, "ACL LIST"),
-                  commands.redis(candidate.address, "ACL LIST")));
-    }
+    List<UserDrift.Difference> differences =
+        UserDrift.between(
+            master.users.get(), master.version, candidate.users.get(), candidate.version);
+    boolean blocks = differences.stream().anyMatch(UserDrift.Difference::locksOut);
+    String remedy = DriftFindings.remedyWithCommand(commands, candidate.address);
+    DriftFindings.usersText(master.address, candidate.address, differences)
+        .ifPresent(text -> usersDiffer(candidate, blocks, text, remedy));
   }
 
   private void usersDiffer(NodeConfig candidate, boolean blocks, String text, String remedy) {
     Optional<Endpoint> at = Optional.of(candidate.address);
-    found.add(new Item("acl-users", at, at, blocks, text, remedy));
+    found.add(new Item(DriftFindings.USERS, at, at, blocks, text, remedy));
   }
 
   private void certificateLogins(NodeConfig master, NodeConfig candidate) {

@@ -259,6 +259,7 @@ final class PrecheckTest {
 
     assertThat(check(master, replica))
         .extracting(Precheck.Item::remedy)
+        .filteredOn(remedy -> !remedy.endsWith(": sentinel copy-config m"))
         .allMatch(remedy -> remedy.contains(": REDISCLI_AUTH=\"${MASTER_PASSWORD:?}\" redis-cli "))
         .anyMatch(remedy -> remedy.endsWith("SET masterauth \"${REPLICATION_PASSWORD:?}\""));
   }

@@ -1,0 +1,170 @@
+package io.sentinelha.cli.settings;
+
+import io.sentinelha.cli.data.ErrorReplyException;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Knows as whom replicas and supervisors log in to data nodes, and what would lock them out. */
+final class GroupLogins {
+
+  private static final Pattern SUPERVISOR_NAME = Pattern.compile("sentinel-(\\p{XDigit}{8})-.*");
+  private static final String HELLO = "__sentinel__:hello";
+
+  private static final List<String> OF_REPLICAS = List.of("ping", "replconf", "psync");
+  private static final List<String> OF_SUPERVISORS =
+      List.of(
+          "ping",
+          "info",
+          "publish",
+          "subscribe",
+          "multi",
+          "exec",
+          "slaveof",
+          "replication",
+          "config|get",
+          "config|set",
+          "config|rewrite",
+          "client|kill",
+          "client|pause",
+          "client|unpause",
+          "script|kill");
+  private static final List<String> OF_OPERATOR =
+      List.of("info", "acl|list", "acl|setuser", "acl|save", "config|get", "config|rewrite");
+
+  private final List<NodeState> nodes;
+  private final String operator;
+
+  /** The user of each supervisor that is connected, by the first eight digits of its ID. */
+  private final Map<String, String> supervisorUsers = new HashMap<>();
+
+  /** Includes the users of replicas that log in by certificate. */
+  private final Set<String> connectedReplicaUsers = new HashSet<>();
+
+  private final Map<String, Integer> connections = new HashMap<>();
+
+  GroupLogins(List<NodeState> nodes, String operator) {
+    this.nodes = nodes;
+    this.operator = operator;
+    for (NodeState node : nodes) {
+      for (Map<String, String> client : node.clients()) {
+        String user = client.getOrDefault("user", "default");
+        Matcher supervisor = SUPERVISOR_NAME.matcher(client.getOrDefault("name", ""));
+        if (supervisor.matches()) {
+          supervisorUsers.put(supervisor.group(1), user);
+        } else if (client.getOrDefault("flags", "").contains("S")) {
+          connectedReplicaUsers.add(user);
+        }
+        connections.merge(user, 1, Integer::sum);
+      }
+    }
+  }
+
+  int connectionsOf(String user) {
+    return connections.getOrDefault(user, 0);
+  }
+
+  /** For a supervisor that is not connected, the user on which all others agree. */
+  Optional<String> userOfSupervisor(String id) {
+    Set<String> all = Set.copyOf(supervisorUsers.values());
+    return Optional.ofNullable(supervisorUsers.get(id.substring(0, Math.min(8, id.length()))))
+        .or(() -> all.size() == 1 ? all.stream().findFirst() : Optional.empty());
+  }
+
+  /**
+   * Says whom a change of one user on one node would lock out.
+   *
+   * @param mayRetirePasswords whether the supervisors' password is known to remain
+   */
+  Optional<String> lockOut(
+      NodeState node, String user, AclRules after, boolean mayRetirePasswords) {
+    AclRules before = node.user(user);
+    if (!before.isEnabled()) {
+      return Optional.empty();
+    }
+    Change change = new Change(node, before, after);
+    List<NodeState> replicating =
+        nodes.stream().filter(n -> !n.equals(node) && n.replicationUser().equals(user)).toList();
+    for (NodeState replica : replicating) {
+      String password = replica.setting("masterauth");
+      // AUTH without a user name fails where the default user needs no password.
+      boolean isRejected =
+          !password.isEmpty()
+              && replica.setting("masteruser").isEmpty()
+              && before.needsPassword()
+              && !after.needsPassword();
+      if (before.accepts(password) && (!after.accepts(password) || isRejected)) {
+        return Optional.of("%s could no longer log in to replicate".formatted(replica.address()));
+      }
+    }
+    Optional<String> found = Optional.empty();
+    if (!replicating.isEmpty() || connectedReplicaUsers.contains(user)) {
+      found = change.loss("the replicas", OF_REPLICAS);
+    }
+    // Supervisors without CLIENT SETNAME could be any user that may change roles.
+    if (supervisorUsers.isEmpty()
+        ? change.permits(before, "slaveof")
+        : supervisorUsers.containsValue(user)) {
+      found = found.or(() -> change.supervisorsLoss(mayRetirePasswords));
+    }
+    return found.or(
+        () -> user.equals(operator) ? change.loss("your own user", OF_OPERATOR) : Optional.empty());
+  }
+
+  private record Change(NodeState node, AclRules before, AclRules after) {
+
+    Optional<String> supervisorsLoss(boolean mayRetirePasswords) {
+      if (after.isEnabled() && !mayRetirePasswords && !after.acceptsLoginsOf(before)) {
+        return Optional.of("the supervisors' password might no longer be accepted");
+      }
+      return loss("the supervisors", OF_SUPERVISORS)
+          .or(
+              () ->
+                  before.mayUseChannel(HELLO) && !after.mayUseChannel(HELLO)
+                      ? Optional.of("the supervisors could no longer use the channel " + HELLO)
+                      : Optional.empty());
+    }
+
+    Optional<String> loss(String who, List<String> commands) {
+      if (!after.isEnabled() || (after.needsPassword() && hadLastPassword())) {
+        return Optional.of(who + " could no longer log in");
+      }
+      boolean isBundled = node.settings().settings().containsKey("sync-replicas");
+      return commands.stream()
+          .filter(command -> isBundled || !command.equals("replication"))
+          .filter(command -> permits(before, command) && !permits(after, command))
+          .findFirst()
+          .map(command -> who + " could no longer run " + command.replace('|', ' '));
+    }
+
+    private boolean hadLastPassword() {
+      return after.hashes().isEmpty() && !(before.needsPassword() && before.hashes().isEmpty());
+    }
+
+    boolean permits(AclRules rules, String command) {
+      return rules.mayRun(command, category -> isIn(category, command));
+    }
+
+    /** Redis 6.2 has no categories for subcommands. */
+    private boolean isIn(String category, String command) {
+      try {
+        List<String> members = node.connection().texts("ACL", "CAT", category);
+        boolean listsSubcommands = node.settings().settings().containsKey("appenddirname");
+        return members.contains(listsSubcommands ? command : command.split("\\|", -1)[0]);
+      } catch (ErrorReplyException e) {
+        if (e.isAccessDenied()) {
+          throw NodeState.unchanged(node.connection(), e);
+        }
+        return false; // An unknown category, which ACL SETUSER rejects.
+      } catch (IOException e) {
+        throw NodeState.unchanged(node.connection(), e);
+      }
+    }
+  }
+}

@@ -1,0 +1,71 @@
+package io.sentinelha.cli.settings;
+
+import io.sentinelha.cli.base.CommandFailedException;
+import io.sentinelha.cli.data.DataGroup;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** The {@code remove-user} command: ACL DELUSER on every data node. */
+@Command(
+    name = "remove-user",
+    description = {
+      "Deletes an ACL user on every data node of a group, and saves that.",
+      "",
+      "The user's clients are disconnected. It refuses the users of the supervisors and the"
+          + " replicas, and your own."
+    },
+    footer = "  sentinel remove-user mymaster reports")
+public final class RemoveUserCommand extends GroupChangeCommand {
+
+  @Parameters(
+      index = "1",
+      arity = "0..1",
+      paramLabel = "USER",
+      hideParamSyntax = true,
+      description = "The user to delete.")
+  private Optional<String> argument = Optional.empty();
+
+  private String user = "";
+
+  @Override
+  void parse() {
+    List<String> given = master.following(argument.stream().toList());
+    if (given.size() != 1) {
+      throw usageError("give one USER after the master's name");
+    }
+    user = given.get(0);
+    if (user.equals("default")) {
+      throw new CommandFailedException(
+          "the user 'default' cannot be deleted; turn it off with 'sentinel set-user'");
+    }
+  }
+
+  @Override
+  Plan plan(DataGroup group) {
+    List<NodeState> nodes = NodeState.read(group, true);
+    GroupLogins logins = logins(nodes);
+    for (NodeState node : nodes) {
+      logins
+          .lockOut(node, user, AclRules.NONE, false)
+          .ifPresent(who -> refuse("on " + node.address() + ", " + who));
+    }
+    Plan plan = new Plan();
+    if (nodes.stream().anyMatch(node -> node.hasUser(user))) {
+      plan.step("will delete the user '%s' in %s".formatted(user, describe(nodes)))
+          .destroys(
+              "this deletes the user '%s' and closes its connections (%d)"
+                  .formatted(user, logins.connectionsOf(user)));
+    } else { // An interrupted run may have deleted it without saving.
+      plan.step("warning: there is no user '%s' in %s".formatted(user, describe(nodes)));
+    }
+    return plan.by(() -> masterLast(nodes).forEach(this::apply));
+  }
+
+  private void apply(NodeState node) {
+    if (report.apply(node.address(), () -> node.connection().call("ACL", "DELUSER", user))) {
+      report.save(node.address(), node::saveUsers);
+    }
+  }
+}

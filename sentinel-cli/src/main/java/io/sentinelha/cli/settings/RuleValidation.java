@@ -1,0 +1,55 @@
+package io.sentinelha.cli.settings;
+
+import io.sentinelha.cli.base.CommandFailedException;
+import io.sentinelha.cli.data.ErrorReplyException;
+import io.sentinelha.cli.data.NodeConnection;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Lets a node validate ACL rules without applying them. */
+final class RuleValidation {
+
+  /** ACL SETUSER is atomic and reports the first invalid rule, so this one proves the others. */
+  private static final String INVALID_RULE = "end-of-validation";
+
+  private RuleValidation() {}
+
+  static List<String> setUser(String user, List<String> rules) {
+    List<String> command = new ArrayList<>(List.of("ACL", "SETUSER", user));
+    command.addAll(rules);
+    return command;
+  }
+
+  /** Fails the command if the node would reject the rules. */
+  static void require(NodeConnection node, String user, List<String> rules) {
+    List<String> command = setUser(user, rules);
+    command.add(INVALID_RULE);
+    try {
+      node.call(command);
+    } catch (ErrorReplyException e) {
+      if (e.isAccessDenied()) {
+        throw NodeState.unchanged(node, e);
+      }
+      String error = NodeConnection.reason(e);
+      if (!error.contains(INVALID_RULE)) {
+        throw new CommandFailedException(
+            "nothing was changed: %s rejects the rules: %s"
+                .formatted(node.address(), withoutSecrets(error, rules)));
+      }
+    } catch (IOException e) {
+      throw NodeState.unchanged(node, e);
+    }
+  }
+
+  /** A rule that is no permission may be a hash, or a password without its ">". */
+  private static String withoutSecrets(String error, List<String> rules) {
+    for (int i = 0; i < rules.size(); i++) {
+      String quoted = "'" + rules.get(i) + "'";
+      if (!rules.get(i).matches("[-+~%&(].*") && error.contains(quoted)) {
+        return error.replace(quoted, "number " + (i + 1));
+      }
+    }
+    return error.replaceAll("'(?![-+~%&(]).*'", "'...'");
+  }
+}

@@ -1,0 +1,128 @@
+package io.sentinelha.cli.settings;
+
+import io.sentinelha.cli.data.DataGroup;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Stack;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.IParameterConsumer;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+
+/** The {@code set-user} command: ACL SETUSER on every data node. */
+@Command(
+    name = "set-user",
+    description = {
+      "Creates or changes an ACL user on every data node of a group, and saves it.",
+      "",
+      "The rules add to the user's present ones, unless the first is 'reset'. A node saves them"
+          + " to its aclfile, or else as a 'user' line. It refuses rules that would lock out"
+          + " the supervisors, the replicas or you."
+    },
+    footer = {
+      "  sentinel set-user mymaster reports on '~*' +@read --new-password-file reports.txt",
+      "  sentinel set-user mymaster app -flushall -flushdb"
+    })
+public final class SetUserCommand extends GroupChangeCommand {
+
+  /** By default, picocli would reject a rule such as -hset, because it begins like an option. */
+  static final class OneArgument implements IParameterConsumer {
+    @Override
+    @SuppressWarnings("JdkObsolete") // The interface prescribes a Stack.
+    public void consumeParameters(Stack<String> remaining, ArgSpec parameter, CommandSpec command) {
+      parameter.<List<String>>getValue().add(remaining.pop());
+    }
+  }
+
+  @Parameters(
+      index = "1..*",
+      arity = "0..*",
+      paramLabel = "USER RULE...",
+      hideParamSyntax = true,
+      parameterConsumer = OneArgument.class,
+      description = "The user, and rules as for ACL SETUSER.")
+  private List<String> arguments = new ArrayList<>();
+
+  @Mixin private NewPassword password = new NewPassword();
+
+  private String user = "";
+  private final List<String> rules = new ArrayList<>();
+
+  @Override
+  void parse() {
+    List<String> given = master.following(arguments);
+    // Rules begin with a dash, so picocli passes on the options that it does not know.
+    for (String argument : given) {
+      if (argument.startsWith("--")) {
+        throw usageError("Unknown option: '" + argument.split("=", 2)[0] + "'");
+      }
+    }
+    AclRules.joinSelectors(given.stream().skip(1).toList())
+        .forEach(rule -> rules.add(AclRules.withoutPassword(rule)));
+    password.fromFile().ifPresent(text -> rules.add("#" + AclRules.hash(text)));
+    if (given.isEmpty() || rules.isEmpty() || given.get(0).matches("[-+~%&<>#!(].*")) {
+      throw usageError("give a USER and at least one RULE after the master's name");
+    }
+    user = given.get(0);
+  }
+
+  @Override
+  Plan plan(DataGroup group) {
+    List<NodeState> nodes = NodeState.read(group, true);
+    GroupLogins logins = logins(nodes);
+    Map<NodeState, List<String>> changes = new LinkedHashMap<>();
+    for (NodeState node : masterLast(nodes)) {
+      List<String> change = rulesFor(node, nodes.get(0));
+      RuleValidation.require(node.connection(), user, change);
+      logins
+          .lockOut(node, user, node.user(user).with(change), false)
+          .ifPresent(who -> refuse("on " + node.address() + ", " + who + hint()));
+      changes.put(node, change);
+    }
+    String verb = nodes.get(0).hasUser(user) ? "change" : "create";
+    Plan plan = new Plan();
+    AclRules after = nodes.get(0).user(user).with(rules);
+    if (after.isEnabled() && after.needsPassword() && after.hashes().isEmpty()) {
+      plan.step("warning: the user will have no password. In a shell, quote '>PASSWORD'");
+    }
+    return plan.step("will %s the user '%s' in %s".formatted(verb, user, describe(nodes)))
+        .by(() -> changes.forEach(this::apply));
+  }
+
+  private String hint() {
+    return rules.stream().anyMatch(rule -> rule.matches("[#!].*|(?i)resetpass"))
+        ? ". For a password, use 'sentinel change-password'"
+        : "";
+  }
+
+  /** A node that lacks the user starts from the master's. */
+  private List<String> rulesFor(NodeState node, NodeState source) {
+    List<String> change = new ArrayList<>();
+    if (!node.hasUser(user) && source.hasUser(user)) {
+      change.addAll(source.user(user).definition());
+    }
+    for (String rule : rules) {
+      // A repeated run finds the password already removed, which ACL SETUSER would reject.
+      boolean isDone =
+          rule.startsWith("!")
+              && !node.user(user).with(change).hashes().contains(rule.substring(1));
+      if (!isDone) {
+        change.add(rule);
+      } else if (node.equals(source)) {
+        err().println("warning: a password to remove is not one of this user on the master");
+      }
+    }
+    return change;
+  }
+
+  private void apply(NodeState node, List<String> change) {
+    if (report.apply(
+        node.address(), () -> node.connection().call(RuleValidation.setUser(user, change)))) {
+      report.save(node.address(), node::saveUsers);
+    }
+  }
+}

@@ -1,0 +1,110 @@
+package io.sentinelha.cli.settings;
+
+import io.sentinelha.core.status.SettingDrift;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Judges a new value for a setting of all data nodes. */
+final class SettingChecks {
+
+  private static final Set<String> LOGINS =
+      Set.of("requirepass", "masterauth", "masteruser", "primaryauth", "primaryuser");
+
+  private static final Pattern IDENTITY =
+      Pattern.compile(
+          "(tls-)?port|bind(-source-addr)?|(replica|slave)-announce-(ip|port)|availability-zone");
+
+  /** The supervisors and replicas would have to change at the same moment. */
+  private static final Pattern HANDSHAKE =
+      Pattern.compile("tls-(replication|auth-clients(-user)?|protocols|ciphers.*|ca-cert-.*)");
+
+  private static final Pattern MEMORY = Pattern.compile("(\\d{1,15})([kmg]?)(b?)");
+
+  private SettingChecks() {}
+
+  static boolean isSecret(String name) {
+    return name.matches("requirepass|(master|primary)auth|.*-pass(word)?");
+  }
+
+  /** Says why the change would break the group. */
+  static Optional<String> obstacle(
+      String name, String value, List<NodeState> nodes, boolean isGuarded) {
+    String canonical = name.replace("slave", "replica");
+    if (isGuarded && SettingDrift.OF_WRITE_SAFETY.contains(canonical)) {
+      return Optional.of(
+          "the supervisors manage " + name + " for write-safety; use 'sentinel set'");
+    }
+    if (LOGINS.contains(name)) {
+      return Optional.of(
+          name + " could lock out the supervisors or the replicas; use 'sentinel change-password'");
+    }
+    if (nodes.stream().allMatch(node -> node.setting(name).equalsIgnoreCase(value))) {
+      return Optional.empty();
+    }
+    if (IDENTITY.matcher(name).matches()) {
+      return Optional.of(name + " describes one node, and its peers depend on it");
+    }
+    if (HANDSHAKE.matcher(name).matches() && !(name + " " + value).equals("tls-auth-clients no")) {
+      return Optional.of(name + " could lock out the supervisors or the replicas");
+    }
+    return limit(canonical, value.toLowerCase(Locale.ROOT), nodes);
+  }
+
+  private static Optional<String> limit(String name, String value, List<NodeState> nodes) {
+    long number = value.matches("\\d{1,15}") ? Long.parseLong(value) : -1;
+    long replicas = nodes.get(0).connection().number("connected_slaves");
+    return switch (name) {
+      case "replica-priority" ->
+          Optional.of("with priority 0 everywhere, no replica could be promoted")
+              .filter(text -> number == 0);
+      case "min-replicas-to-write", "sync-replicas" ->
+          Optional.of("the master has " + replicas + " replicas, so every write would fail")
+              .filter(text -> number > replicas);
+      case "maxclients" ->
+          nodes.stream()
+              .filter(node -> number >= 0 && number <= connections(node))
+              .findFirst()
+              .map(
+                  node ->
+                      "%s has %d connections, so a supervisor or replica could not reconnect"
+                          .formatted(node.address(), connections(node)));
+      case "protected-mode" ->
+          nodes.stream()
+              .filter(node -> value.equals("yes") && !node.user("default").needsPassword())
+              .findFirst()
+              .map(node -> node.address() + " has no password, so it would refuse other machines");
+      default -> Optional.empty();
+    };
+  }
+
+  private static long connections(NodeState node) {
+    return node.connection().number("connected_clients")
+        + node.connection().number("connected_slaves");
+  }
+
+  /** Says why a node would lose data with these settings. */
+  static Optional<String> dataLoss(NodeState node, Map<String, String> changes) {
+    if ("no".equalsIgnoreCase(changes.get("appendonly"))
+        && node.setting("appendonly").equals("yes")) {
+      return Optional.of("this turns the append-only file off on " + node.address());
+    }
+    return SettingDrift.dataLoss(node.settings(), node.settingsWith(changes))
+        .map(loss -> "this endangers the data on " + node.address() + ": " + loss);
+  }
+
+  /** The value as CONFIG GET would print it, where {@link #dataLoss} depends on that. */
+  static String normalized(String name, String value) {
+    Matcher memory = MEMORY.matcher(value.toLowerCase(Locale.ROOT));
+    if (!name.equals("maxmemory") || !memory.matches()) {
+      return value.toLowerCase(Locale.ROOT);
+    }
+    int exponent = memory.group(2).isEmpty() ? 0 : 1 + "kmg".indexOf(memory.group(2));
+    double unit = Math.pow(memory.group(3).isEmpty() ? 1000 : 1024, exponent);
+    return Long.toString((long) (Long.parseLong(memory.group(1)) * unit));
+  }
+}

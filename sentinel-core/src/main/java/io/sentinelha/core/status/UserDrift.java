@@ -1,0 +1,75 @@
+package io.sentinelha.core.status;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** Compares the ACL users of two data nodes. No result contains a password's hash. */
+public final class UserDrift {
+
+  /**
+   * One user that differs.
+   *
+   * @param locksOut whether a client of the master could be refused by the other node
+   */
+  public record Difference(String user, String how, boolean locksOut) {
+    @Override
+    public String toString() {
+      return "'" + user + "' " + how;
+    }
+  }
+
+  private UserDrift() {}
+
+  /** Compares replies to ACL LIST. The nodes' INFO replies show their releases. */
+  public static List<Difference> between(
+      List<String> masterUsers, String masterInfo, List<String> nodeUsers, String nodeInfo) {
+    return between(
+        AclUser.parse(masterUsers),
+        ServerVersion.parse(masterInfo),
+        AclUser.parse(nodeUsers),
+        ServerVersion.parse(nodeInfo));
+  }
+
+  /** Those that lock clients out come first. */
+  static List<Difference> between(
+      Map<String, AclUser> master,
+      Optional<ServerVersion> masterVersion,
+      Map<String, AclUser> node,
+      Optional<ServerVersion> nodeVersion) {
+    boolean isSameSeries =
+        masterVersion.flatMap(v -> nodeVersion.map(v::isSameSeries)).orElse(false);
+    TreeSet<String> names = new TreeSet<>(master.keySet());
+    names.addAll(node.keySet());
+    List<Difference> found = new ArrayList<>();
+    for (String name : names) {
+      compare(name, master.get(name), node.get(name), isSameSeries).ifPresent(found::add);
+    }
+    found.sort((one, other) -> Boolean.compare(other.locksOut(), one.locksOut()));
+    return found;
+  }
+
+  private static Optional<Difference> compare(
+      String name, @Nullable AclUser now, @Nullable AclUser then, boolean isSameSeries) {
+    if (now == null || !now.isEnabled()) {
+      return then != null && then.isEnabled()
+          ? Optional.of(new Difference(name, "is enabled only on the replica", false))
+          : Optional.empty();
+    }
+    if (then == null || !then.isEnabled()) {
+      return Optional.of(new Difference(name, "is missing or disabled", true));
+    }
+    if (!then.acceptsLoginsOf(now)) {
+      return Optional.of(new Difference(name, "has different passwords", true));
+    }
+    if (!then.hasPatternsOf(now) || (isSameSeries && !then.hasCommandsOf(now))) {
+      return Optional.of(new Difference(name, "has different permissions", true));
+    }
+    return now.acceptsLoginsOf(then)
+        ? Optional.empty()
+        : Optional.of(new Difference(name, "has an additional password", false));
+  }
+}
