@@ -1,12 +1,8 @@
 package io.sentinelha.cli;
 
-import io.sentinelha.cli.base.CommandFailedException;
-import io.sentinelha.cli.settings.CopyConfigCommand;
-import io.sentinelha.cli.settings.RemoveUserCommand;
-import io.sentinelha.cli.settings.SetUserCommand;
-import io.sentinelha.cli.settings.SetServerCommand;
-import io.sentinelha.cli.backup.RestoreCommand;
 import io.sentinelha.cli.backup.BackupCommand;
+import io.sentinelha.cli.backup.RestoreCommand;
+import io.sentinelha.cli.base.CommandFailedException;
 import io.sentinelha.cli.control.ClusterCommand;
 import io.sentinelha.cli.control.DiscoveryCommand;
 import io.sentinelha.cli.control.FailoverCommand;
@@ -31,6 +27,11 @@ import io.sentinelha.cli.query.HistoryCommand;
 import io.sentinelha.cli.query.QueryCommands;
 import io.sentinelha.cli.query.StatusCommand;
 import io.sentinelha.cli.query.WhatIfCommand;
+import io.sentinelha.cli.settings.ChangePasswordCommand;
+import io.sentinelha.cli.settings.CopyConfigCommand;
+import io.sentinelha.cli.settings.RemoveUserCommand;
+import io.sentinelha.cli.settings.SetServerCommand;
+import io.sentinelha.cli.settings.SetUserCommand;
 import java.io.File;
 import java.io.PrintWriter;
 import java.security.Security;
@@ -116,6 +117,7 @@ import picocli.CommandLine.ParseResult;
       SetUserCommand.class,
       RemoveUserCommand.class,
       CopyConfigCommand.class,
+      ChangePasswordCommand.class,
       CheckQuorumCommand.class,
       QueryCommands.Masters.class,
       QueryCommands.Replicas.class,

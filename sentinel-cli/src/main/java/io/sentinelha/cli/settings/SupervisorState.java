@@ -1,0 +1,75 @@
+package io.sentinelha.cli.settings;
+
+import io.sentinelha.cli.base.ConnectionOptions;
+import io.sentinelha.cli.data.ErrorReplyException;
+import io.sentinelha.cli.data.NodeConnection;
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.resp.client.RespClient;
+import java.io.IOException;
+import java.util.Map;
+
+/** A supervisor's users and its login at its peers, before a change. */
+final class SupervisorState implements AutoCloseable {
+
+  private final NodeConnection connection;
+  private final Map<String, AclRules> users;
+  private final String id;
+  private final String peerUser;
+
+  private SupervisorState(NodeConnection connection) throws IOException {
+    this.connection = connection;
+    this.users = AclRules.parse(connection.texts("ACL", "LIST"));
+    this.id = RespClient.text(connection.call("SENTINEL", "MYID"));
+    String named =
+        RespClient.toMap(connection.call("SENTINEL", "CONFIG", "GET", "sentinel-user"))
+            .getOrDefault("sentinel-user", "");
+    this.peerUser = named.isEmpty() ? "default" : named;
+  }
+
+  static SupervisorState open(ConnectionOptions options, Endpoint address) throws IOException {
+    NodeConnection connection = NodeConnection.open(options, address, options.login());
+    try {
+      return new SupervisorState(connection);
+    } catch (IOException e) {
+      connection.close();
+      throw e;
+    }
+  }
+
+  NodeConnection connection() {
+    return connection;
+  }
+
+  Endpoint address() {
+    return connection.address();
+  }
+
+  String id() {
+    return id;
+  }
+
+  AclRules user(String name) {
+    return users.getOrDefault(name, AclRules.NONE);
+  }
+
+  /** The user as whom it logs in to other supervisors. */
+  String peerUser() {
+    return peerUser;
+  }
+
+  void save() throws IOException {
+    try {
+      connection.call("ACL", "SAVE");
+    } catch (ErrorReplyException e) {
+      if (!String.valueOf(e.getMessage()).contains("not configured to use an ACL file")) {
+        throw e;
+      }
+    }
+    connection.call("SENTINEL", "FLUSHCONFIG");
+  }
+
+  @Override
+  public void close() {
+    connection.close();
+  }
+}
