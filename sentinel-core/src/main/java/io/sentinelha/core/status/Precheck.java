@@ -1,6 +1,5 @@
 package io.sentinelha.core.status;
 
-
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.resp.net.CertificateNames;
