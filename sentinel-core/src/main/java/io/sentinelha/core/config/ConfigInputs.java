@@ -42,7 +42,7 @@ record ConfigInputs(
       appendices.add(new ExtraLines(setting.variable(), List.of(line), false));
     }
     appendices.add(new ExtraLines(Origin.COMMAND_LINE.file(), commandLine.lines(), false));
-    Optional<Path> implied = ImpliedStateDirectory.of(of(source, files, appendices, false));
+    Optional<Path> implied = of(source, files, appendices, false).impliedStateDirectory();
     return of(
         implied.map(source::withStateDirectory).orElse(source),
         files,
@@ -54,6 +54,16 @@ record ConfigInputs(
       ConfigSource source, FileOps files, List<ExtraLines> appendices, boolean isImplied) {
     IncludeExpander expander = new IncludeExpander(files, source.workingDirectory());
     return new ConfigInputs(source, files, expander, List.copyOf(appendices), isImplied);
+  }
+
+  private Optional<Path> impliedStateDirectory() {
+    try {
+      return isReadOnly()
+          ? Optional.empty()
+          : ImpliedStateDirectory.of(file(), files, this::expand);
+    } catch (IOException e) {
+      return Optional.empty(); // Loading the file reports it.
+    }
   }
 
   private static List<String> readStdin(ConfigSource source) throws ConfigException {

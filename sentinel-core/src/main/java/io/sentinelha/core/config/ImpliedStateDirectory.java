@@ -6,8 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * The state directory of a supervisor whose file is writable but cannot be replaced. Redis Sentinel
@@ -18,17 +20,15 @@ final class ImpliedStateDirectory {
   private ImpliedStateDirectory() {}
 
   /** A directory below {@code dir}, unless the state belongs in the file or is there already. */
-  static Optional<Path> of(ConfigInputs sources) {
-    FileOps files = sources.files();
+  static Optional<Path> of(
+      Path file, FileOps files, Function<List<String>, ExpandedConfig> expand) {
     try {
-      Path file = sources.file();
-      if (sources.isReadOnly()
-          || !Files.isRegularFile(file)
+      if (!Files.isRegularFile(file)
           || !files.isWritable(file)
           || (files.isWritable(file.resolveSibling("")) && !files.isMountPoint(file))) {
         return Optional.empty();
       }
-      ExpandedConfig expansion = sources.expand(files.readLines(file));
+      ExpandedConfig expansion = expand.apply(files.readLines(file));
       ServerDraft server = DirectiveInterpreter.interpret(expansion, Set.of()).server;
       // With the port, supervisors that share a host can also share a working directory.
       int port = server.port != 0 ? server.port : server.tlsPort;

@@ -10,6 +10,7 @@ import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.FailoverReason.SwitchoverRequest;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.NodeSnapshot;
+import io.sentinelha.core.engine.model.NodeSnapshots;
 import io.sentinelha.core.engine.model.ReplicaSummary;
 import io.sentinelha.core.engine.model.SelectionContext;
 import io.sentinelha.core.engine.model.SelectionContext.Occasion;
@@ -37,7 +38,7 @@ public record Assessor(EngineContext ctx, MonitoredMaster master) {
         selection,
         hasLostData,
         best(selection),
-        new FailoverDelay(ctx, master).reason(selection, hasLostData));
+        new WaitReasons(ctx, master).reason(selection, hasLostData));
   }
 
   /** The replica that SENTINEL FAILOVER would promote now. */
@@ -60,9 +61,9 @@ public record Assessor(EngineContext ctx, MonitoredMaster master) {
   }
 
   private SelectionContext capture(boolean hasLostData, boolean offsetFirst) {
-    NodeSnapshot current = NodeSnapshot.of(master, master.node());
+    NodeSnapshot current = NodeSnapshots.of(master, master.node());
     List<NodeSnapshot> replicas =
-        master.replicas().stream().map(node -> NodeSnapshot.of(master, node)).toList();
+        master.replicas().stream().map(node -> NodeSnapshots.of(master, node)).toList();
     boolean byRank = Fencing.changesViews(master);
     NodeData groupData = groupData(current, replicas, hasLostData);
     return new SelectionContext(
@@ -145,6 +146,6 @@ public record Assessor(EngineContext ctx, MonitoredMaster master) {
         ? group.best()
         : to.flatMap(master::replica)
             .filter(
-                r -> ReplicaSelection.isEligible(NodeSnapshot.of(master, r), group.selection()));
+                r -> ReplicaSelection.isEligible(NodeSnapshots.of(master, r), group.selection()));
   }
 }

@@ -7,7 +7,7 @@ import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.FailbackState;
 import io.sentinelha.core.engine.model.FailbackState.Healthy;
 import io.sentinelha.core.engine.model.MonitoredMaster;
-import io.sentinelha.core.engine.model.NodeSnapshot;
+import io.sentinelha.core.engine.model.NodeSnapshots;
 import io.sentinelha.core.engine.model.ZoneLookup;
 import io.sentinelha.quorum.Epoch;
 import java.util.Comparator;
@@ -51,7 +51,7 @@ public record Failback(EngineContext ctx, MonitoredMaster master) {
         .min(
             Comparator.comparing((DataNode node) -> place(node))
                 .thenComparing(
-                    node -> NodeSnapshot.of(master, node),
+                    node -> NodeSnapshots.of(master, node),
                     ReplicaSelection.order(Assessor.assess(ctx, master).selection())))
         .ifPresent(target -> new Switchover(ctx, master).failBack(target));
   }

@@ -6,7 +6,7 @@ import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MonitoredMaster;
-import io.sentinelha.core.engine.model.NodeSnapshot;
+import io.sentinelha.core.engine.model.NodeSnapshots;
 import io.sentinelha.core.engine.model.WriteRefusal;
 import io.sentinelha.quorum.view.Report;
 import java.util.List;
@@ -90,7 +90,7 @@ public record IsolatedMaster(EngineContext ctx, MonitoredMaster master) {
             r ->
                 !r.isDown()
                     && isResponsive(r)
-                    && NodeSnapshot.of(master, r).wasLinkedTo(master.node().address))
+                    && NodeSnapshots.of(master, r).wasLinkedTo(master.node().address))
         .filter(r -> r.data().hasIdOf(master.node().data()))
         .toList();
   }

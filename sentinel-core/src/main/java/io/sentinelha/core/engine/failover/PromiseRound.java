@@ -15,7 +15,7 @@ import io.sentinelha.core.engine.model.Failover.Promising;
 import io.sentinelha.core.engine.model.FailoverReason;
 import io.sentinelha.core.engine.model.FailoverReason.SwitchoverRequest;
 import io.sentinelha.core.engine.model.MonitoredMaster;
-import io.sentinelha.core.engine.model.NodeSnapshot;
+import io.sentinelha.core.engine.model.NodeSnapshots;
 import io.sentinelha.core.engine.model.SelectionContext;
 import io.sentinelha.quorum.view.ReplicaSet;
 import io.sentinelha.quorum.view.Report;
@@ -225,14 +225,14 @@ public final class PromiseRound {
                 node == master.node()
                     ? isUsableMaster()
                     : !onlyMaster
-                        && ReplicaSelection.isEligible(NodeSnapshot.of(master, node), context))
+                        && ReplicaSelection.isEligible(NodeSnapshots.of(master, node), context))
         .filter(node -> !isPlanned || isWanted(node) || node == master.node())
         .sorted(
             Comparator.<DataNode, Boolean>comparing(node -> !isWanted(node))
                 .thenComparing(node -> isSwitch() && node == master.node())
                 .thenComparing(node -> node.role.reported != Role.PRIMARY)
                 .thenComparing(
-                    node -> NodeSnapshot.of(master, node), ReplicaSelection.order(context)))
+                    node -> NodeSnapshots.of(master, node), ReplicaSelection.order(context)))
         .toList();
   }
 
@@ -240,7 +240,7 @@ public final class PromiseRound {
     return ReplicaSelection.verdicts(
         servers.stream()
             .filter(node -> hasPromised(node) && node != master.node())
-            .map(node -> NodeSnapshot.of(master, node))
+            .map(node -> NodeSnapshots.of(master, node))
             .toList(),
         context);
   }
@@ -303,7 +303,7 @@ public final class PromiseRound {
   private boolean isAwaitedInZone(DataNode server) {
     return server != master.node()
         && ZoneRules.mayCatchUp(
-            NodeSnapshot.of(master, server), Assessor.assess(ctx, master).selection())
+            NodeSnapshots.of(master, server), Assessor.assess(ctx, master).selection())
         && !change.isUpToDate(promise(server))
         && !ctx.isDue(stage.since() + ZONE_CATCH_UP_MILLIS);
   }

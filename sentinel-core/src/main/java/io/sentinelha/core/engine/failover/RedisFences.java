@@ -9,6 +9,7 @@ import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover.Selecting;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.NodeSnapshot;
+import io.sentinelha.core.engine.model.NodeSnapshots;
 import java.util.List;
 import java.util.Optional;
 
@@ -27,7 +28,7 @@ public record RedisFences(EngineContext ctx, MonitoredMaster master) {
 
   /** Whether the node is fenced, so that only an elected leader may give it a master. */
   public boolean holds(DataNode node) {
-    return Fencing.of(master) == Fencing.REDIS && NodeSnapshot.of(master, node).isFenced();
+    return Fencing.of(master) == Fencing.REDIS && NodeSnapshots.of(master, node).isFenced();
   }
 
   /** Whether the replica has reported, since the election, that it acknowledges nothing. */

@@ -11,6 +11,7 @@ import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover.Selecting;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.NodeSnapshot;
+import io.sentinelha.core.engine.model.NodeSnapshots;
 import io.sentinelha.core.engine.model.SelectionContext;
 import java.util.Optional;
 
@@ -100,7 +101,7 @@ class RedisSelectionStrategy implements SelectionStrategy {
   /** Publishes and records what the deadline or an operator gives up. */
   private void announceRisk(Selecting selecting, DataNode chosen, Assessment group) {
     SelectionContext c = group.selection();
-    NodeSnapshot replica = NodeSnapshot.of(master, chosen);
+    NodeSnapshot replica = NodeSnapshots.of(master, chosen);
     Optional<String> doubt =
         ReplicaSelection.eligibility(replica, c).doubt().filter(any -> !group.hasLostData());
     group

@@ -16,7 +16,7 @@ import io.sentinelha.core.engine.model.Failover.SendingPromotion;
 import io.sentinelha.core.engine.model.FailoverReason;
 import io.sentinelha.core.engine.model.FailoverReason.SwitchoverRequest;
 import io.sentinelha.core.engine.model.MonitoredMaster;
-import io.sentinelha.core.engine.model.NodeSnapshot;
+import io.sentinelha.core.engine.model.NodeSnapshots;
 import io.sentinelha.core.engine.model.SelectionContext;
 import java.util.Optional;
 
@@ -110,7 +110,7 @@ public record Switchover(EngineContext ctx, MonitoredMaster master) {
       return Optional.of("NOGOODSLAVE " + to.get() + " is not a replica of this master");
     }
     return ReplicaSelection.whyIneligible(
-            NodeSnapshot.of(master, wanted.get()).asRequested(), selection)
+            NodeSnapshots.of(master, wanted.get()).asRequested(), selection)
         .map(why -> "NOGOODSLAVE " + to.get() + " cannot be promoted: " + why);
   }
 

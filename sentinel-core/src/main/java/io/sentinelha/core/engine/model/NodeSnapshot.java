@@ -3,9 +3,7 @@ package io.sentinelha.core.engine.model;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.LinkView;
 import io.sentinelha.core.engine.NodeData;
-import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.context.EngineTime;
-import io.sentinelha.core.engine.model.FailoverReason.SwitchoverRequest;
 import io.sentinelha.quorum.view.Rank;
 import io.sentinelha.quorum.view.Report;
 import java.util.Optional;
@@ -35,26 +33,6 @@ public record NodeSnapshot(
 
   /** No server listens on port 0. Its own address would block a replica in a TLS 1.3 handshake. */
   public static final Endpoint NO_MASTER = new Endpoint("127.0.0.1", 0);
-
-  public static NodeSnapshot of(MonitoredMaster master, DataNode node) {
-    return new NodeSnapshot(
-        node.address,
-        node.info(),
-        node.role.reported == Role.REPLICA,
-        node.health.downSince,
-        node.health.lastDownAt,
-        node.link.view(),
-        node.isAliasOf(master.node()),
-        node.task.refusedPromotion,
-        ZoneLookup.of(master, node),
-        master
-            .failover()
-            .switchover()
-            .flatMap(SwitchoverRequest::to)
-            .equals(Optional.of(node.address)),
-        master.topology.isUnrelated(node),
-        master.topology.isAddressReassigned(node));
-  }
 
   public NodeSnapshot asRequested() {
     return new NodeSnapshot(

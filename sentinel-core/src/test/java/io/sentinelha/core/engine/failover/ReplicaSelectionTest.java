@@ -22,6 +22,7 @@ import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MasterRegistry;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.NodeSnapshot;
+import io.sentinelha.core.engine.model.NodeSnapshots;
 import io.sentinelha.core.engine.model.OffsetLog;
 import io.sentinelha.core.engine.model.ReplicaSummary;
 import io.sentinelha.core.engine.model.SelectionContext;
@@ -155,13 +156,13 @@ final class ReplicaSelectionTest {
   }
 
   private List<Verdict> verdicts() {
-    List<NodeSnapshot> snapshots = replicas.stream().map(r -> NodeSnapshot.of(master, r)).toList();
+    List<NodeSnapshot> snapshots = replicas.stream().map(r -> NodeSnapshots.of(master, r)).toList();
     NodeData data = new NodeData(Optional.of(STREAM), OptionalLong.of(9), KeyStats.UNKNOWN, false);
     SelectionContext selection =
         new SelectionContext(
             NOW,
             occasion,
-            NodeSnapshot.of(master, master.node()),
+            NodeSnapshots.of(master, master.node()),
             0,
             snapshots,
             master.settings(),
