@@ -56,6 +56,10 @@ final class ChangePasswordTest {
     }
     group.login = List.of("admin", "new-admin");
     group.awaitDiscovery();
+    // A new login renews the links, which the flags do not show.
+    for (Member supervisor : group.supervisors) {
+      eventually(() -> supervisor.run("SENTINEL WHATIF m").contains("outcome failover "));
+    }
     assertThat(group.master().info()).containsEntry("sync_partial_ok", "0");
 
     Member former = group.master();
