@@ -1,6 +1,7 @@
 package io.sentinelha.cli.query;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.sentinelha.core.status.DriftFindings;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -33,7 +34,12 @@ record DiagnosticFinding(
   static final Comparator<DiagnosticFinding> WORST_FIRST =
       Comparator.comparing(
               (DiagnosticFinding p) -> List.of(CRITICAL, WARNING, ADVICE).indexOf(p.severity))
-          .thenComparingInt(DiagnosticFinding::rank);
+          .thenComparingInt(DiagnosticFinding::rank)
+          // A difference between nodes does no harm before a failover.
+          .thenComparing(
+              finding ->
+                  finding.code.equals(DriftFindings.SETTINGS)
+                      || finding.code.equals(DriftFindings.USERS));
 
   DiagnosticFinding(String severity, String code, String master, String text, String remedy) {
     this(severity, code, master, text, null, remedy, null, NO_IMPACT);
