@@ -11,9 +11,11 @@ import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.resp.server.loop.TaskScheduler;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -39,6 +41,9 @@ final class ClientEvents {
   /** By master: {@code +elected-leader} of a switch whose result is not known yet. */
   private final Map<String, Notice> withheld = new LinkedHashMap<>();
 
+  /** The masters in a switchover. SENTINEL FAILOVER keeps the order of Redis Sentinel's events. */
+  private final Set<String> switchovers = new HashSet<>();
+
   ClientEvents(Supplier<SupervisorView> view, BiConsumer<String, String> subscribers) {
     this.view = view;
     this.switches = new PlannedSwitches(view);
@@ -54,9 +59,12 @@ final class ClientEvents {
         send(requireNonNull(withheld.remove(name)));
       }
     }
-    if (notice.event().equals(EventName.ELECTED_LEADER.wireName)) {
+    switchovers.removeIf(name -> !switches.isInProgress(name));
+    if (notice.event().equals(EventName.SWITCHOVER.wireName)) {
+      switchovers.add(notice.details().split(" ", -1)[1]);
+    } else if (notice.event().equals(EventName.ELECTED_LEADER.wireName)) {
       String name = notice.details().split(" ", -1)[1];
-      if (switches.isInProgress(name) && withheld.putIfAbsent(name, notice) == null) {
+      if (switchovers.contains(name) && withheld.putIfAbsent(name, notice) == null) {
         return;
       }
     }
