@@ -183,8 +183,10 @@ final class RestoreMistakesTest {
       assertThat(group.cli("backup", stale).err()).contains("add --from " + master.address());
       assertThat(Path.of(stale)).doesNotExist();
     } finally {
-      master.run("ACL SETUSER default +psync +sync");
+      // A replica whose PSYNC was just refused tries SYNC, after which it reports no offset.
+      master.run("ACL SETUSER default +psync");
       group.awaitReplication();
+      master.run("ACL SETUSER default +sync");
     }
   }
 
