@@ -34,7 +34,8 @@ final class CommandGroups {
   static String render(Help help) {
     Map<String, Help> rest = new LinkedHashMap<>(help.subcommands());
     int nameWidth = rest.keySet().stream().mapToInt(String::length).max().orElse(0) + INDENT;
-    StringBuilder text = new StringBuilder();
+    // One block under the usual heading, which is where scripts look for the names.
+    StringBuilder text = new StringBuilder(String.format("%nCommands:%n"));
     for (Group group : GROUPS) {
       text.append(
           section(help, group.heading(), List.of(group.names().split(" ")), rest, nameWidth));
@@ -57,7 +58,7 @@ final class CommandGroups {
         table.addRowValues(name, summary(command));
       }
     }
-    return table.rowCount() == 0 ? "" : String.format("%n%s:%n%s", heading, table);
+    return table.rowCount() == 0 ? "" : String.format(" %s:%n%s", heading, table);
   }
 
   private static String summary(Help command) {
