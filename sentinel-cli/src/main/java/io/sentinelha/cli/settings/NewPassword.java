@@ -62,7 +62,7 @@ final class NewPassword {
     return valid(new String(first), "the input");
   }
 
-  /** What nobody can see in an editor would be missing from the applications' copies. */
+  /** Invisible characters would be missing from the applications' copies. */
   private static String valid(String password, String source) {
     if (password.isEmpty()
         || !ByteText.isUtf8(password)
