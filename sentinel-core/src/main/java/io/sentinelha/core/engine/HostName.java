@@ -11,8 +11,9 @@ public final class HostName {
 
   private static final String LABEL = "[A-Za-z0-9_](?:[A-Za-z0-9_-]{0,61}[A-Za-z0-9_])?";
 
-  /** Allows underscores, which occur in container names. */
-  private static final Pattern NAME = Pattern.compile(LABEL + "(?:\\." + LABEL + ")*\\.?");
+  /** Container names have underscores. A host whose last label is a number is an address. */
+  private static final Pattern NAME =
+      Pattern.compile("(?!(?:.*\\.)?\\d+$)" + LABEL + "(?:\\." + LABEL + ")*\\.?");
 
   private HostName() {}
 
@@ -30,19 +31,6 @@ public final class HostName {
 
   /** Whether the text is a host name and not an IP address. */
   public static boolean isName(String text) {
-    return !text.isEmpty()
-        && text.length() <= MAX_LENGTH
-        && !endsWithNumber(text)
-        && NAME.matcher(text).matches();
-  }
-
-  /** A host whose last label is a number is an address, valid or not. */
-  private static boolean endsWithNumber(String text) {
-    int at = text.length() - 1;
-    while (at >= 0 && Character.digit(text.charAt(at), 10) >= 0) {
-      at--;
-    }
-    boolean hasDigits = at < text.length() - 1;
-    return hasDigits && (at < 0 || text.charAt(at) == '.');
+    return text.length() <= MAX_LENGTH && NAME.matcher(text).matches();
   }
 }
