@@ -200,16 +200,7 @@ public sealed interface Event
       String candidate,
       long electorate,
       boolean ordered)
-      implements Event {
-    public IsDownAsked(long requestId, String ip, long port, long epoch, String candidate) {
-      this(requestId, ip, port, epoch, candidate, 0, false);
-    }
-
-    public IsDownAsked(
-        long requestId, String ip, long port, long epoch, String candidate, long electorate) {
-      this(requestId, ip, port, epoch, candidate, electorate, false);
-    }
-  }
+      implements Event {}
 
   /** The answer to {@link LinkRequest.PauseFailovers}. */
   record FailoversPaused(LinkId link, long attempt, long masterId, long stamp, boolean accepted)

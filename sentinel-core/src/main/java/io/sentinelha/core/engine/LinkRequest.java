@@ -82,13 +82,8 @@ public sealed interface LinkRequest
       OptionalLong epoch,
       boolean abortsFailover)
       implements LinkRequest {
-    public ChangeRole(
-        Optional<Endpoint> master, Guard guard, boolean withoutTransaction, OptionalLong epoch) {
-      this(master, guard, withoutTransaction, epoch, false);
-    }
-
     public ChangeRole(Optional<Endpoint> master, Guard guard, boolean withoutTransaction) {
-      this(master, guard, withoutTransaction, OptionalLong.empty());
+      this(master, guard, withoutTransaction, OptionalLong.empty(), false);
     }
   }
 

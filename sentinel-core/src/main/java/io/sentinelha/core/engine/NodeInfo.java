@@ -86,41 +86,6 @@ public record NodeInfo(
     rememberedViews = Collections.unmodifiableMap(new LinkedHashMap<>(rememberedViews));
   }
 
-  /** A copy without the raw text, on which no decision depends. */
-  public NodeInfo withoutText() {
-    return new NodeInfo(
-        runId,
-        zone,
-        role,
-        replicas,
-        linkDownSeconds,
-        primary,
-        linkUp,
-        priority,
-        replicaOffset,
-        announced,
-        refusesEmpty,
-        history,
-        goodReplicas,
-        "",
-        isIncomplete,
-        keepsMore,
-        isLoading,
-        isSyncing,
-        isInCluster,
-        keys,
-        isOurKind,
-        abstains,
-        fencedIn,
-        isLongUp,
-        report,
-        changes,
-        isFailingOver,
-        keyStats,
-        synchronizing,
-        rememberedViews);
-  }
-
   /** Parses an INFO reply and skips malformed lines. */
   public static NodeInfo parse(String text) {
     Parser parser = new Parser();
@@ -175,9 +140,8 @@ public record NodeInfo(
     private void database(String key, String value) {
       if (keys.isPresent() && key.startsWith("db") && value.startsWith("keys=")) {
         String[] parts = value.split(",", -1);
-        keys =
-            OptionalLong.of(keys.getAsLong() + number(field(parts, "keys").orElse("")).orElse(0));
-        expiring += number(field(parts, "expires").orElse("")).orElse(0);
+        keys = OptionalLong.of(keys.getAsLong() + number(field(parts, "keys")).orElse(0));
+        expiring += number(field(parts, "expires")).orElse(0);
       }
     }
 
@@ -191,29 +155,23 @@ public record NodeInfo(
       }
       String[] parts = value.split(",", -1);
       boolean named = value.startsWith("ip=");
-      Optional<String> host = named ? field(parts, "ip") : part(parts, 0);
-      Optional<String> port = named ? field(parts, "port") : part(parts, 1);
-      if (host.isPresent() && port.isPresent()) {
-        Optional<Endpoint> replica =
-            endpoint(host.get(), integer(port.get())).filter(Endpoint::isReachable);
-        replica.ifPresent(replicas::add);
-        replica
-            .filter(any -> !field(parts, "state").orElse("online").equals("online"))
-            .ifPresent(synchronizing::add);
+      String host = named ? field(parts, "ip") : parts[0];
+      String port = named || parts.length < 2 ? field(parts, "port") : parts[1];
+      Optional<Endpoint> replica = endpoint(host, integer(port)).filter(Endpoint::isReachable);
+      replica.ifPresent(replicas::add);
+      if (!List.of("", "online").contains(field(parts, "state"))) {
+        replica.ifPresent(synchronizing::add);
       }
     }
 
-    private static Optional<String> field(String[] parts, String name) {
+    /** The value of a field such as {@code port=6379}; empty if there is none. */
+    private static String field(String[] parts, String name) {
       for (String part : parts) {
         if (part.startsWith(name + "=")) {
-          return Optional.of(part.substring(name.length() + 1));
+          return part.substring(name.length() + 1);
         }
       }
-      return Optional.empty();
-    }
-
-    private static Optional<String> part(String[] parts, int index) {
-      return index < parts.length ? Optional.of(parts[index]) : Optional.empty();
+      return "";
     }
 
     private static Optional<Endpoint> endpoint(String host, OptionalInt port) {
@@ -240,11 +198,7 @@ public record NodeInfo(
     }
 
     private static OptionalInt integer(String value) {
-      try {
-        return value.isEmpty() ? OptionalInt.empty() : OptionalInt.of(Integer.parseInt(value));
-      } catch (NumberFormatException e) {
-        return OptionalInt.empty();
-      }
+      return number(value).stream().filter(n -> n == (int) n).mapToInt(n -> (int) n).findAny();
     }
 
     NodeInfo finish(String reply) {

@@ -65,11 +65,8 @@ public final class SettingOptions {
       }
       if (TextValidator.isLonger(value, TextValidator.MAX_VALUE_BYTES)) {
         throw new BadOption(
-            "ERR A value of SENTINEL SET '"
-                + name
-                + "' can have "
-                + TextValidator.MAX_VALUE_BYTES
-                + " bytes at most");
+            "ERR A value of SENTINEL SET '%s' can have %s bytes at most"
+                .formatted(name, TextValidator.MAX_VALUE_BYTES));
       }
     }
     PrimarySettings changed = change(settings, option, name, given);

@@ -37,7 +37,7 @@ final class RecordCodec {
     Object allowed = out.redaction().apply(value);
     for (int i = 0; i < accessors.length; i++) {
       try {
-        shapes.get(i).write(out, accessors[i].invoke(allowed));
+        shapes.get(i).write(out, Redaction.omits(accessors[i]) ? "" : accessors[i].invoke(allowed));
       } catch (ReflectiveOperationException e) {
         throw new IllegalStateException("cannot read " + accessors[i], e);
       }

@@ -9,6 +9,7 @@ import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.SettingOptions;
 import io.sentinelha.core.engine.TextValidator;
 import io.sentinelha.resp.ByteText;
+import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -48,6 +49,11 @@ final class Redaction {
     return new Redaction(Optional.empty());
   }
 
+  /** Whether a component is recorded as empty: the text of INFO, on which no decision depends. */
+  static boolean omits(Method accessor) {
+    return accessor.getDeclaringClass() == NodeInfo.class && accessor.getName().equals("text");
+  }
+
   /** Returns the value itself or a redacted copy. */
   Object apply(Object value) {
     if (value instanceof Credentials c) {
@@ -63,8 +69,6 @@ final class Redaction {
           c.peerPassword().map(this::mark),
           c.resolvesNames(),
           c.announcesNames());
-    } else if (value instanceof NodeInfo info) {
-      return info.withoutText(); // Kilobytes that no decision depends on.
     } else if (value instanceof EngineReply.Refused) {
       return new EngineReply.Refused(""); // May echo a misplaced password.
     }

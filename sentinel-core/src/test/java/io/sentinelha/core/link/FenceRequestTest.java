@@ -91,7 +91,7 @@ final class FenceRequestTest {
     Optional<Endpoint> master = Optional.of(new Endpoint("10.0.0.1", 6379));
     Event.RoleChangeAnswered answer =
         ask(
-            new LinkRequest.ChangeRole(master, Guard.OFF, plain, OptionalLong.of(7)),
+            new LinkRequest.ChangeRole(master, Guard.OFF, plain, OptionalLong.of(7), false),
             Event.RoleChangeAnswered.class,
             request ->
                 switch (request.split(" ", 2)[0]) {

@@ -128,7 +128,13 @@ final class ConflictingRoleChangesTest {
     voter.ask(
         id ->
             new Event.IsDownAsked(
-                id, world.data(1).address.host(), world.data(1).address.port(), 5, "b".repeat(40)),
+                id,
+                world.data(1).address.host(),
+                world.data(1).address.port(),
+                5,
+                "b".repeat(40),
+                0,
+                false),
         reply -> {});
 
     world.run(7_500);

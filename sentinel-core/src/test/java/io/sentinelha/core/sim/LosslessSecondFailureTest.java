@@ -270,7 +270,7 @@ final class LosslessSecondFailureTest {
     long later = leader.view().currentEpoch().value() + 1;
 
     leader.ask(
-        id -> new Event.IsDownAsked(id, old.host(), old.port(), later, "f".repeat(40)),
+        id -> new Event.IsDownAsked(id, old.host(), old.port(), later, "f".repeat(40), 0, false),
         reply -> {});
     world.run(1);
 

@@ -77,7 +77,8 @@ final class SwitchoverTest {
     for (SimulatedSupervisor voter : world.supervisors()) {
       String candidate = voter == leader ? world.supervisor(2).runId() : voter.runId();
       voter.ask(
-          id -> new Event.IsDownAsked(id, master.host(), master.port(), 1, candidate), reply -> {});
+          id -> new Event.IsDownAsked(id, master.host(), master.port(), 1, candidate, 0, false),
+          reply -> {});
     }
     world.run(5_000);
 

@@ -258,11 +258,6 @@ public final class FailoverRecorder implements FailoverObserver {
   }
 
   @Override
-  public void promotionRefused(DataNode chosen, String error) {
-    note(What.PROMOTION_REFUSED, chosen.address, error);
-  }
-
-  @Override
   public void promotionSent(DataNode chosen) {
     String details = TimelineDetails.of(master.settings().enforcedGuard());
     note(What.PROMOTION_SENT, chosen.address, details);
@@ -289,11 +284,6 @@ public final class FailoverRecorder implements FailoverObserver {
   @Override
   public void noteNode(What what, DataNode node) {
     note(what, node.address, "");
-  }
-
-  @Override
-  public void timedOut() {
-    note(What.TIME_IS_UP, "", "the remaining replicas are reconfigured without waiting");
   }
 
   @Override
@@ -382,7 +372,8 @@ public final class FailoverRecorder implements FailoverObserver {
     note(what, subject.toString(), details);
   }
 
-  private void note(What what, String subject, String details) {
+  @Override
+  public void note(What what, String subject, String details) {
     if (moments.size() < MAX_ENTRIES) {
       moments.add(new Moment(ctx.now, what, subject, details));
     } else {

@@ -164,15 +164,8 @@ record LossEstimate(
     boolean isExact = end.isFinal && isComparable;
     if (isExact && lost == 0) {
       OptionalLong none = OptionalLong.of(0);
-      return new Loss(
-          offset,
-          length.source,
-          length.knownAt,
-          kept,
-          none,
-          true,
-          EngineTime.NEVER,
-          EngineTime.NEVER);
+      long never = EngineTime.NEVER;
+      return new Loss(offset, length.source, length.knownAt, kept, none, true, never, never);
     }
     // A difference of zero proves nothing while the stream may be longer.
     OptionalLong bytes = lost == 0 ? OptionalLong.empty() : OptionalLong.of(lost);

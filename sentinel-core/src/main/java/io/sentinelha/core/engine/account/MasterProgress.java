@@ -7,6 +7,7 @@ import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /**
  * The replication progress of one master process, as of its last INFO.
@@ -56,13 +57,8 @@ record MasterProgress(
 
   /** Whether a node has this replication ID as its current or previous one. */
   boolean isContinuedBy(DataNode node) {
-    return stream
-        .filter(
-            s ->
-                node.info()
-                    .history()
-                    .filter(h -> h.id().equals(s) || h.previousId().equals(s))
-                    .isPresent())
-        .isPresent();
+    return node.info().history().stream()
+        .flatMap(history -> Stream.of(history.id(), history.previousId()))
+        .anyMatch(id -> stream.equals(Optional.of(id)));
   }
 }

@@ -43,10 +43,8 @@ final class TimelineDetails {
   /** The guard that is sent with a promotion; empty if it is off. */
   static String of(Guard guard) {
     return guard.isOn()
-        ? "with min-replicas-to-write "
-            + guard.minReplicas()
-            + ", min-replicas-max-lag "
-            + guard.maxLagSeconds()
+        ? "with min-replicas-to-write %s, min-replicas-max-lag %s"
+            .formatted(guard.minReplicas(), guard.maxLagSeconds())
         : "";
   }
 }

@@ -152,10 +152,6 @@ public final class EngineContext {
     out.add(effect);
   }
 
-  public void emitAll(List<Effect> effects) {
-    out.addAll(effects);
-  }
-
   public void announce(Notice notice) {
     out.add(new Effect.Announce(notice));
   }

@@ -116,12 +116,8 @@ public record FailoverPauses(EngineContext ctx, MonitoredMaster master) {
     long sentinelHa = 1 + master.peerStates().stream().filter(o -> o.peer.isSentinelHa).count();
     long confirmed = 1 + master.peerStates().stream().filter(this::hasConfirmed).count();
     long others = master.peerStates().size() + 1 - sentinelHa;
-    return (master.pause.lifted() ? "Resumed" : "Paused")
-        + " at "
-        + confirmed
-        + " of "
-        + sentinelHa
-        + " supervisors"
+    String done = master.pause.lifted() ? "Resumed" : "Paused";
+    return "%s at %s of %s supervisors".formatted(done, confirmed, sentinelHa)
         + (confirmed < sentinelHa ? "; the others follow when they are reachable" : "")
         + (others > 0
             ? "; "

@@ -138,14 +138,12 @@ public record LeaderElection(EngineContext ctx, MonitoredMaster master) {
             ctx.tuning.of(TunablePeriod.ELECTION_TIMEOUT),
             master.settings().failoverTimeoutMillis());
     if (ctx.isDue(electing.since() + timeout)) {
+      String votes = count(electing.ballot());
       boolean unsaved = !ctx.durability.isSaved(electing.ownVote());
       notElected(
           unsaved
               ? "this supervisor could not save its own vote within " + timeout + " ms"
-              : "the election was not decided within "
-                  + timeout
-                  + " ms: "
-                  + count(electing.ballot()));
+              : "the election was not decided within " + timeout + " ms: " + votes);
       master.electionTimer.failed(ctx, master.settings().failoverTimeoutMillis());
     }
   }

@@ -39,21 +39,16 @@ final class RedisQuorum {
         up.size() == master.replicas().size() && ServerViews.isReachable(master.node());
     List<DataNode> witnesses =
         stopped.stream().filter(r -> allAnswer || isComparable(r, best)).toList();
+    String comparable = "have a replication ID that shows what they acknowledged";
+    Optional<String> ahead =
+        up.stream()
+            .filter(r -> isAhead(r, best))
+            .map(r -> r.address + " cannot be promoted, and has writes that the others lack")
+            .findFirst();
     return tooFew(master, up, "answer")
         .or(() -> tooFew(master, stopped, "have stopped replicating"))
-        .or(
-            () ->
-                tooFew(
-                    master, witnesses, "have a replication ID that shows what they acknowledged"))
-        .or(
-            () ->
-                up.stream()
-                    .filter(r -> isAhead(r, best))
-                    .findFirst()
-                    .map(
-                        r ->
-                            r.address
-                                + " cannot be promoted, and has writes that the others lack"));
+        .or(() -> tooFew(master, witnesses, comparable))
+        .or(() -> ahead);
   }
 
   private static Optional<String> tooFew(

@@ -83,7 +83,7 @@ class RedisSelectionStrategy implements SelectionStrategy {
 
   /** Whether the master was demoted by mistake, and has better data than any replica. */
   private boolean prefersMaster(Selecting selecting, SelectionContext c) {
-    if (!master.electionTimer.isFirstAttempt() || !new DemotedMaster(ctx, master).canBeRestored()) {
+    if (master.electionTimer.failures() > 0 || !new DemotedMaster(ctx, master).canBeRestored()) {
       return false;
     }
     return (!selecting.forced()
@@ -104,22 +104,16 @@ class RedisSelectionStrategy implements SelectionStrategy {
     NodeSnapshot replica = NodeSnapshots.of(master, chosen);
     Optional<String> doubt =
         ReplicaSelection.eligibility(replica, c).doubt().filter(any -> !group.hasLostData());
-    group
-        .reasonToWait()
-        .or(
-            () ->
-                ReplicaSelection.overridden(replica, c)
-                    .or(() -> doubt)
-                    .map(why -> ctx.announced(chosen.address) + ": " + why))
-        .filter(any -> selecting.forced() || master.heldBackSince != EngineTime.NEVER)
-        .ifPresent(
-            why -> {
-              String by = selecting.forced() ? "an operator" : "max-failover-delay";
-              master.observer.assessed(
-                  "writes may be lost, because " + by + " overrode this: " + why);
-              master.events.publish(
-                  EventName.FAILOVER_OVERRIDES,
-                  " by=" + TextValidator.quoted(by) + " reason=" + TextValidator.quoted(why));
-            });
+    Optional<String> ofReplica = ReplicaSelection.overridden(replica, c).or(() -> doubt);
+    Optional<String> why =
+        group.reasonToWait().or(() -> ofReplica.map(r -> ctx.announced(chosen.address) + ": " + r));
+    if (why.isPresent() && (selecting.forced() || master.heldBackSince != EngineTime.NEVER)) {
+      String by = selecting.forced() ? "an operator" : "max-failover-delay";
+      master.observer.assessed(
+          "writes may be lost, because " + by + " overrode this: " + why.get());
+      master.events.publish(
+          EventName.FAILOVER_OVERRIDES,
+          " by=" + TextValidator.quoted(by) + " reason=" + TextValidator.quoted(why.get()));
+    }
   }
 }

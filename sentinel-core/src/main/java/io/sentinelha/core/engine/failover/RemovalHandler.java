@@ -39,10 +39,7 @@ public record RemovalHandler(EngineContext ctx, MonitoredMaster master) {
 
   /** Returns the error if the command is rejected. */
   private Optional<String> removeReplica(Event.RemoveNode command) {
-    Endpoint address =
-        Endpoint.parse(command.subject())
-            .map(master.topology::canonicalAddress)
-            .orElse(Endpoint.NOWHERE);
+    Endpoint address = master.topology.parse(command.subject()).orElse(Endpoint.NOWHERE);
     if (!master.isIdle()) {
       return Optional.of("INPROG Failover already in progress");
     }
@@ -55,11 +52,7 @@ public record RemovalHandler(EngineContext ctx, MonitoredMaster master) {
         view.stream()
             .flatMap(v -> v.sets().stream())
             .flatMap(set -> set.members().stream())
-            .filter(
-                m ->
-                    Endpoint.parse(m.address())
-                        .map(master.topology::canonicalAddress)
-                        .equals(Optional.of(address)))
+            .filter(m -> master.topology.parse(m.address()).equals(Optional.of(address)))
             .findFirst();
     if (!master.topology.has(address)
         && member.isEmpty()
@@ -104,11 +97,8 @@ public record RemovalHandler(EngineContext ctx, MonitoredMaster master) {
     int remaining = master.voters() - 1;
     if (ctx.isVoter(peerState.peer.runId) && remaining < master.settings().quorum()) {
       return Optional.of(
-          "NOQUORUM Fewer supervisors than the quorum would remain: add one, or run 'sentinel set --all "
-              + master.name
-              + " quorum "
-              + remaining
-              + "' first");
+          "NOQUORUM Fewer supervisors than the quorum would remain: add one, or run "
+              + "'sentinel set --all %s quorum %s' first".formatted(master.name, remaining));
     }
     propagate(command.requestId(), stamped(command, peerState.peer.runId));
     return Optional.empty();
@@ -188,11 +178,7 @@ public record RemovalHandler(EngineContext ctx, MonitoredMaster master) {
   private String outcome() {
     long confirmed = 1 + master.peerStates().stream().filter(this::hasConfirmed).count();
     long all = 1L + master.peerStates().size();
-    return "Removed at "
-        + confirmed
-        + " of "
-        + all
-        + " supervisors"
+    return "Removed at %s of %s supervisors".formatted(confirmed, all)
         + (confirmed < all
             ? "; those that are down follow when they return, but a redis-sentinel needs SENTINEL RESET "
                 + master.name

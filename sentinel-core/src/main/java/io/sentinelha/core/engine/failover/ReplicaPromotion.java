@@ -1,5 +1,6 @@
 package io.sentinelha.core.engine.failover;
 
+import io.sentinelha.core.engine.Account.What;
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.EventName;
@@ -88,10 +89,7 @@ public record ReplicaPromotion(EngineContext ctx, MonitoredMaster master) {
       master.events.publish(EventName.STATE_WAIT_PROMOTION, chosen);
       master.advance(sending.toAwaitingPromotion(ctx.now));
     } else if (isLost(chosen, sending.since())) {
-      new FailoverAbort(ctx, master)
-          .abort(
-              EventName.ABORT_SLAVE_TIMEOUT,
-              "the chosen replica could not be promoted: no connection to it");
+      giveUp("the chosen replica could not be promoted: no connection to it");
     }
   }
 
@@ -102,7 +100,7 @@ public record ReplicaPromotion(EngineContext ctx, MonitoredMaster master) {
   public void refused(DataNode node, String error) {
     boolean again = !error.startsWith(LOADING) && !error.startsWith(STALE);
     if (master.failover() instanceof AwaitingPromotion a && a.chosen() == node && !a.plain()) {
-      master.observer.promotionRefused(node, error);
+      master.observer.note(What.PROMOTION_REFUSED, node.address.toString(), error);
       if (!again) {
         return;
       }
@@ -128,8 +126,7 @@ public record ReplicaPromotion(EngineContext ctx, MonitoredMaster master) {
         && a.chosen() == node
         && a.lead().isPresent()
         && error.startsWith(STALE)) {
-      new FailoverAbort(ctx, master)
-          .abort(EventName.ABORT_SLAVE_TIMEOUT, "the chosen server refused to lead: " + error);
+      giveUp("the chosen server refused to lead: " + error);
     }
   }
 
@@ -140,16 +137,14 @@ public record ReplicaPromotion(EngineContext ctx, MonitoredMaster master) {
         .best()
         .filter(next -> !next.task.refusedPromotion)
         .isPresent()) {
-      new FailoverAbort(ctx, master)
-          .abort(EventName.ABORT_SLAVE_TIMEOUT, "the chosen replica refuses to be promoted");
+      giveUp("the chosen replica refuses to be promoted");
       master.scheduleEvaluation();
     }
   }
 
   void await(AwaitingPromotion awaiting) {
     if (awaiting.hasRestarted()) {
-      new FailoverAbort(ctx, master)
-          .abort(EventName.ABORT_SLAVE_TIMEOUT, "the chosen replica has restarted");
+      giveUp("the chosen replica has restarted");
     } else if (hasTakenOver(awaiting)) {
       confirm(awaiting);
     } else if (mayStillObey(awaiting) && !isLate(awaiting.since())) {
@@ -162,12 +157,10 @@ public record ReplicaPromotion(EngineContext ctx, MonitoredMaster master) {
       } else if (awaiting.planned().isPresent() && awaiting.chosen().link.canSend(1)) {
         new RoleCommands(ctx, master).replicaOf(awaiting.chosen(), master.node());
       }
-      new FailoverAbort(ctx, master)
-          .abort(
-              EventName.ABORT_SLAVE_TIMEOUT,
-              awaiting.chosen().isDown()
-                  ? "the chosen replica went down"
-                  : "the chosen replica did not become a master in time");
+      giveUp(
+          awaiting.chosen().isDown()
+              ? "the chosen replica went down"
+              : "the chosen replica did not become a master in time");
     }
   }
 
@@ -180,6 +173,10 @@ public record ReplicaPromotion(EngineContext ctx, MonitoredMaster master) {
         && Fencing.of(master) == Fencing.NONE
         && !master.isDown()
         && !awaiting.chosen().link.isRefused();
+  }
+
+  private void giveUp(String why) {
+    new FailoverAbort(ctx, master).abort(EventName.ABORT_SLAVE_TIMEOUT, why);
   }
 
   /** Whether the chosen replica went down or has timed out. */

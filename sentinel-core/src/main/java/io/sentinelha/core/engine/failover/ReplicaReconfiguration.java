@@ -15,7 +15,6 @@ import io.sentinelha.core.engine.model.FailoverReason;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.NodeTask.Reconfiguration;
 import io.sentinelha.core.engine.model.PeerState;
-import java.util.Optional;
 
 /** The last stage of a failover: makes the other nodes replicas of the new master. */
 public record ReplicaReconfiguration(EngineContext ctx, MonitoredMaster master) {
@@ -56,7 +55,8 @@ public record ReplicaReconfiguration(EngineContext ctx, MonitoredMaster master) 
     if (hasLostWrites(stage)) {
       master.scheduleEvaluation(); // The new master needs a failover of its own.
     } else if (timedOut) {
-      master.observer.timedOut();
+      master.observer.note(
+          What.TIME_IS_UP, "", "the remaining replicas are reconfigured without waiting");
       reconfigureRest(stage);
       master.events.publish(EventName.FAILOVER_END_FOR_TIMEOUT);
     } else {
@@ -76,9 +76,7 @@ public record ReplicaReconfiguration(EngineContext ctx, MonitoredMaster master) 
   private boolean hasLostWrites(Reconfiguring stage) {
     return master.replicas().stream()
         .anyMatch(
-            r ->
-                r.info().masterLostWrites()
-                    && r.info().replicatesFrom().equals(Optional.of(stage.promoted().address)));
+            r -> r.info().masterLostWrites() && r.info().replicatesFrom(stage.promoted().address));
   }
 
   /**
@@ -211,7 +209,7 @@ public record ReplicaReconfiguration(EngineContext ctx, MonitoredMaster master) 
   /** Advances a replica's reconfiguration by its latest INFO. */
   private void trackProgress(Reconfiguring stage, DataNode replica) {
     if (replica.task.reconfiguration == Reconfiguration.SENT
-        && replica.info().replicatesFrom().equals(Optional.of(stage.promoted().address))) {
+        && replica.info().replicatesFrom(stage.promoted().address)) {
       replica.task.reconfiguration = Reconfiguration.IN_PROGRESS;
       master.events.publish(EventName.SLAVE_RECONF_INPROG, replica);
       master.observer.noteNode(What.REPLICA_FOLLOWS, replica);

@@ -116,11 +116,9 @@ public final class ReplicaSelection {
                       && !r.info().masterLostWrites()
                       && r.info().linkDownMillis() > c.longestWithoutLink(),
               (r, c) ->
-                  ": "
-                      + r.info().linkDownMillis() / 1_000
-                      + " s, "
-                      + c.longestWithoutLink() / 1_000
-                      + " s allowed"),
+                  ": %s s, %s s allowed"
+                      .formatted(
+                          r.info().linkDownMillis() / 1_000, c.longestWithoutLink() / 1_000)),
           overridable(
               "its address now belongs to another server",
               (r, c) ->
@@ -181,11 +179,8 @@ public final class ReplicaSelection {
           new Preference<>(
               (r, c) -> r.info().priority(),
               (r, best, c) ->
-                  "priority "
-                      + r.info().priority()
-                      + ", the chosen one has "
-                      + best.info().priority()
-                      + " (lower first)"),
+                  "priority %s, the chosen one has %s (lower first)"
+                      .formatted(r.info().priority(), best.info().priority())),
           new Preference<>(
               (r, c) -> -r.offset(), (r, best, c) -> offsets(r.offset(), best.offset())),
           new Preference<>((r, c) -> r.info().runId().isEmpty(), (r, best, c) -> runIds(r, best)),

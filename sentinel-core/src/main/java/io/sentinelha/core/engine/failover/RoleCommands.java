@@ -23,8 +23,7 @@ public record RoleCommands(EngineContext ctx, MonitoredMaster master) {
       return Optional.of(LeftAlone.UNRELATED)
           .filter(any -> master.topology.isAddressReassigned(node));
     }
-    if (node.info().isReplica()
-        && node.info().replicatesFrom().equals(Optional.of(target.address))) {
+    if (node.info().isReplica() && node.info().replicatesFrom(target.address)) {
       return Optional.empty();
     }
     if (master.topology.isUnrelated(node)) {
@@ -107,7 +106,7 @@ public record RoleCommands(EngineContext ctx, MonitoredMaster master) {
    */
   void resume(DataNode node, DataNode target) {
     if (node.role.reported == Role.REPLICA
-        && node.info().replicatesFrom().equals(Optional.of(target.address))
+        && node.info().replicatesFrom(target.address)
         && node.link.canSend(1)) {
       node.send(new LinkRequest.FenceReplica(epochOf(target), false));
       node.scheduleInfo();

@@ -4,7 +4,6 @@ import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toSet;
 
-import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.quorum.view.Member;
@@ -154,11 +153,7 @@ public final class ServerViews {
         addresses.contains(own)
             ? own
             : addresses.stream()
-                .filter(
-                    text ->
-                        Endpoint.parse(text)
-                            .map(master.topology::canonicalAddress)
-                            .equals(Optional.of(node.address)))
+                .filter(text -> master.topology.parse(text).equals(Optional.of(node.address)))
                 .findFirst()
                 .orElse(own);
     String id = node.info().report().map(Report::id).orElse("");

@@ -28,21 +28,21 @@ public record SwitchoverRecovery(EngineContext ctx, MonitoredMaster master) {
   /** This supervisor voted for the failover of a master that it sees as up. */
   void begin(String leader, Epoch epoch) {
     if (!Fencing.changesViews(master)) {
-      master.beginSwitchoverVote(leader, epoch);
+      master.switchoverVote = Optional.of(new SwitchoverVote(leader, epoch, master.node().address));
     }
   }
 
   public void run() {
-    if (master.switchoverVote().isEmpty()) {
+    if (master.switchoverVote.isEmpty()) {
       return;
     }
-    SwitchoverVote vote = master.switchoverVote().get();
+    SwitchoverVote vote = master.switchoverVote.get();
     boolean isOutdated =
         !master.votes.epoch().equals(vote.epoch())
             || master.configEpoch.isAfter(vote.epoch())
             || ctx.now > master.votedAt + Timings.SWITCH_FORGOTTEN;
     if (isOutdated) {
-      master.endSwitchoverVote();
+      master.switchoverVote = Optional.empty();
       return;
     }
     ctx.wakeAt(ctx.now + Timings.DECISION_POLL);
@@ -65,16 +65,12 @@ public record SwitchoverRecovery(EngineContext ctx, MonitoredMaster master) {
             .map(peerState -> peerState.peer.runId)
             .filter(id -> !id.equals(vote.leader()) && id.compareTo(ctx.myId) < 0)
             .count();
+    long timeout = new WritePause(ctx, master).millis() / 2 + 2 * Timings.DECISION_POLL * before;
     return master
         .peerState(vote.leader())
         .map(peerState -> peerState.peer.link)
-        .filter(link -> link.isSilent())
-        .filter(
-            link -> {
-              long timeout =
-                  new WritePause(ctx, master).millis() / 2 + 2 * Timings.DECISION_POLL * before;
-              return Math.min(link.silence(ctx.now), ctx.now - master.votedAt) > timeout;
-            })
+        .filter(link -> link.isSilent() && link.silence(ctx.now) > timeout)
+        .filter(any -> ctx.now - master.votedAt > timeout)
         .isPresent();
   }
 
@@ -90,7 +86,7 @@ public record SwitchoverRecovery(EngineContext ctx, MonitoredMaster master) {
   private void finish(SwitchoverVote vote) {
     Optional<DataNode> found = master.replica(vote.from());
     if (found.isEmpty() || found.get().isDown() || isDemoted(found.get())) {
-      master.endSwitchoverVote();
+      master.switchoverVote = Optional.empty();
       return;
     }
     DataNode former = found.get();
@@ -103,7 +99,7 @@ public record SwitchoverRecovery(EngineContext ctx, MonitoredMaster master) {
           .filter(n -> n.info().receivedAt() < due)
           .forEach(DataNode::scheduleInfo);
     } else if (master.node().role.reported == Role.PRIMARY && former.link.canSend(1)) {
-      master.endSwitchoverVote();
+      master.switchoverVote = Optional.empty();
       if (new RoleCommands(ctx, master).replicaOf(former, master.node())) {
         master.events.publish(EventName.CONVERT_TO_SLAVE, former);
       }

@@ -32,14 +32,14 @@ record SaveResultHandler(EngineContext ctx, MasterRegistry registry) {
         master.observer.noteDuringOutage(Account.What.NOT_SAVED, ctx.myId, e.reason());
       }
     }
-    ctx.emitAll(ctx.durability.onFailed(e.version(), ctx.now));
+    ctx.durability.onFailed(e.version(), ctx.now).forEach(ctx::emit);
   }
 
   /** Releases the deferred effects, and announces configurations that are now on disk. */
   void done(Event.Saved e) {
     Map<String, DurableState.Primary> before = ctx.durability.savedByName();
     boolean wasFailing = ctx.durability.isFailing();
-    ctx.emitAll(ctx.durability.onSaved(e.version(), ctx.now));
+    ctx.durability.onSaved(e.version(), ctx.now).forEach(ctx::emit);
     if (wasFailing && !ctx.durability.isFailing()) {
       ctx.announce(EventName.STATE_SAVED.with(""));
     }

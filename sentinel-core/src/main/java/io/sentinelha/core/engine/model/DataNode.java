@@ -303,7 +303,7 @@ public final class DataNode {
   }
 
   public boolean followsMaster() {
-    return info.replicatesFrom().equals(Optional.of(group.master));
+    return info.replicatesFrom(group.master);
   }
 
   /** Whether it is the group's master by the configuration, whatever it reports. */

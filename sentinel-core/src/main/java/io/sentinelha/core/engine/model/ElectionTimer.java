@@ -60,11 +60,6 @@ public final class ElectionTimer {
         && !ctx.isDue(lackedReplicaAt + FAILOVER_TIMEOUTS_WITHOUT_REPLICA * failoverTimeout);
   }
 
-  /** Whether no attempt has failed since the master went down. */
-  public boolean isFirstAttempt() {
-    return failures == 0;
-  }
-
   /** How many attempts have failed since the master went down. */
   public int failures() {
     return failures;

@@ -68,17 +68,15 @@ public interface FailoverObserver {
 
   void promotionSent(DataNode chosen);
 
-  /** The replica rejected the promotion command. */
-  void promotionRefused(DataNode chosen, String error);
-
   void promoted(DataNode chosen);
 
   /** The new master is saved, so it may be announced. */
   void saved();
 
-  void noteNode(What what, DataNode node);
+  /** Adds a line to the timeline of the current attempt. */
+  void note(What what, String subject, String details);
 
-  void timedOut();
+  void noteNode(What what, DataNode node);
 
   // Outcome.
 

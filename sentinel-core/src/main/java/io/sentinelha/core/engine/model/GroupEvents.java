@@ -45,11 +45,8 @@ public final class GroupEvents {
   }
 
   public void publish(EventName event, PeerSupervisor peer) {
-    ctx.announce(
-        of(
-            event.level,
-            event,
-            "sentinel " + peer.runId + " " + words(peer.address) + at(group.master)));
+    String details = "sentinel " + peer.runId + " " + words(peer.address) + at(group.master);
+    ctx.announce(of(event.level, event, details));
   }
 
   /** The leader has demoted the former master, which is still the master in its model. */
@@ -58,29 +55,19 @@ public final class GroupEvents {
   }
 
   public void switched(Endpoint from, Endpoint to) {
-    ctx.announce(
-        of(
-            Level.WARNING,
-            EventName.SWITCH_MASTER,
-            group.name + " " + words(from) + " " + words(to)));
+    ctx.announce(of(Level.WARNING, EventName.SWITCH_MASTER, move(from, to)));
   }
 
   /** The data lost in a failover, or in a restart if both addresses are equal. */
   public void loss(Endpoint from, Endpoint to, Loss loss) {
     Level level = loss.bytes().orElse(0) > 0 ? Level.WARNING : Level.NOTICE;
     String certainty = loss.certainty().name().toLowerCase(Locale.ROOT).replace('_', '-');
-    ctx.announce(
-        of(
-            level,
-            EventName.LOSS,
-            String.join(
-                " ",
-                group.name,
-                words(from),
-                words(to),
-                certainty,
-                field(loss.bytes()),
-                field(loss.window()))));
+    String figures = String.join(" ", certainty, field(loss.bytes()), field(loss.window()));
+    ctx.announce(of(level, EventName.LOSS, move(from, to) + " " + figures));
+  }
+
+  private String move(Endpoint from, Endpoint to) {
+    return group.name + " " + words(from) + " " + words(to);
   }
 
   private static String field(OptionalLong value) {

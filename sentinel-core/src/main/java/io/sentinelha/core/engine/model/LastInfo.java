@@ -175,6 +175,11 @@ public record LastInfo(
     return state == FullSync.NONE && reply.isSyncing() ? FullSync.REQUESTED : state;
   }
 
+  /** Whether it names this master, or did before its promotion. */
+  public boolean replicatesFrom(Endpoint master) {
+    return replicatesFrom.equals(Optional.of(master));
+  }
+
   /** Whether the replica began a full sync, and still has the data from before it. */
   public boolean inFullSync() {
     return fullSync != FullSync.NONE;

@@ -67,7 +67,8 @@ public final class MonitoredMaster extends Schedulable {
   private final Map<String, PeerState> peerStates = new LinkedHashMap<>();
   private Failover failover = Failover.idle();
 
-  private Optional<SwitchoverVote> switchoverVote = Optional.empty();
+  /** This supervisor's vote for a peer's switchover, until the outcome is known. */
+  public Optional<SwitchoverVote> switchoverVote = Optional.empty();
 
   public FailoverPause pause = FailoverPause.NONE;
 
@@ -215,11 +216,6 @@ public final class MonitoredMaster extends Schedulable {
     return node().isDrained() && !(failover instanceof Failover.Draining);
   }
 
-  /** This supervisor's vote for a peer's switchover, until the outcome is known. */
-  public Optional<SwitchoverVote> switchoverVote() {
-    return switchoverVote;
-  }
-
   public Optional<Failover.Active> activeFailover() {
     return failover instanceof Failover.Active active ? Optional.of(active) : Optional.empty();
   }
@@ -324,14 +320,6 @@ public final class MonitoredMaster extends Schedulable {
 
   public void configure(PrimarySettings settings) {
     group.settings = settings;
-  }
-
-  public void beginSwitchoverVote(String leader, Epoch epoch) {
-    switchoverVote = Optional.of(new SwitchoverVote(leader, epoch, node().address));
-  }
-
-  public void endSwitchoverVote() {
-    switchoverVote = Optional.empty();
   }
 
   /** Raises the current epoch, and returns the event to publish once it is saved. */

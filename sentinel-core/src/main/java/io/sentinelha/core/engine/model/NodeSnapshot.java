@@ -6,7 +6,6 @@ import io.sentinelha.core.engine.NodeData;
 import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.quorum.view.Rank;
 import io.sentinelha.quorum.view.Report;
-import java.util.Optional;
 
 /**
  * A snapshot of one node: the input of the replica selection.
@@ -73,13 +72,11 @@ public record NodeSnapshot(
 
   /** Whether it has been connected to this master since it started; assumed if it is fenced. */
   public boolean wasLinkedTo(Endpoint master) {
-    return isReplica()
-        && !info.wasNeverSynced()
-        && (isFenced() || info.replicatesFrom().equals(Optional.of(master)));
+    return isReplica() && !info.wasNeverSynced() && (isFenced() || info.replicatesFrom(master));
   }
 
   /** Whether the leader of a lossless group has given it a master that cannot exist. */
   public boolean isFenced() {
-    return isReplica() && info.replicatesFrom().equals(Optional.of(NO_MASTER));
+    return isReplica() && info.replicatesFrom(NO_MASTER);
   }
 }

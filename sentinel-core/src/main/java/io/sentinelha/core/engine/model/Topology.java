@@ -83,6 +83,11 @@ public final class Topology {
         .orElse(at);
   }
 
+  /** The canonical address for a {@code host:port}, as in a replica set or a command. */
+  public Optional<Endpoint> parse(String address) {
+    return Endpoint.parse(address).map(this::canonicalAddress);
+  }
+
   /**
    * Whether a replica's host name no longer resolves, or the server there belongs to another
    * monitored group.
@@ -108,28 +113,22 @@ public final class Topology {
     return info.replicatesFrom()
         .flatMap(at -> at.equals(master.address) ? Optional.of(master) : replica(at))
         .filter(other -> other != node)
-        .or(
-            () ->
-                nodes().stream()
-                    .filter(
-                        n ->
-                            info.replicationUp()
-                                && !n.info().isReplica()
-                                && node.data().hasIdOf(n.data()))
-                    .findFirst());
+        .or(() -> info.replicationUp() ? masterWithIdOf(node) : Optional.empty());
+  }
+
+  private Optional<DataNode> masterWithIdOf(DataNode node) {
+    return nodes().stream()
+        .filter(n -> !n.info().isReplica() && node.data().hasIdOf(n.data()))
+        .findFirst();
   }
 
   /** The node through which the master replicates from outside the group; it may be the master. */
   public Optional<DataNode> importer() {
     DataNode last = lastInChain(master);
+    Optional<Endpoint> source = last.info().replicatesFrom();
     return Optional.of(last)
         .filter(node -> node.info().isReplica() && upstream(node).isEmpty())
-        .filter(
-            node ->
-                node.info()
-                    .replicatesFrom()
-                    .filter(at -> at.isReachable() && !has(at))
-                    .isPresent());
+        .filter(any -> source.filter(at -> at.isReachable() && !has(at)).isPresent());
   }
 
   /**
@@ -150,21 +149,13 @@ public final class Topology {
     List<DataNode> roots =
         followers.isEmpty()
             ? reachable.stream()
-                .filter(
-                    r ->
-                        !r.info().attached().isEmpty()
-                            && !isUnrelated(r)
-                            && !master.hasKeysUnlike(r))
+                .filter(r -> !r.info().attached().isEmpty())
+                .filter(r -> !isUnrelated(r) && !master.hasKeysUnlike(r))
                 .toList()
             : followers.stream().map(this::lastInChain).distinct().toList();
     return roots.stream()
-        .filter(
-            root ->
-                roots.size() == 1
-                    && root != master
-                    && root.isReachable()
-                    && !root.info().isReplica())
-        .filter(root -> root.info().receivedAt() != EngineTime.NEVER)
+        .filter(root -> roots.size() == 1 && root != master && root.isReachable())
+        .filter(root -> !root.info().isReplica() && root.info().receivedAt() != EngineTime.NEVER)
         .filter(root -> followers.stream().noneMatch(node -> node.hasKeysUnlike(root)))
         .findFirst();
   }

@@ -59,14 +59,9 @@ public record GuardEnforcer(EngineContext ctx, MonitoredMaster master) {
     node.guardPoll.fixedAt = ctx.now;
     node.guardPoll.readAt = EngineTime.NEVER; // Read them again at once.
     String change =
-        " min-replicas-to-write "
-            + found.minReplicas()
-            + " -> "
-            + wanted.minReplicas()
-            + " min-replicas-max-lag "
-            + found.maxLagSeconds()
-            + " -> "
-            + wanted.maxLagSeconds()
+        " min-replicas-to-write %s -> %s".formatted(found.minReplicas(), wanted.minReplicas())
+            + " min-replicas-max-lag %s -> %s"
+                .formatted(found.maxLagSeconds(), wanted.maxLagSeconds())
             + (wanted.isSynchronous()
                 ? " sync-replicas " + found.syncReplicas() + " -> " + wanted.syncReplicas()
                 : "")

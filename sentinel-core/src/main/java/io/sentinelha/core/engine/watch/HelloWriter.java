@@ -15,17 +15,7 @@ import java.util.Optional;
  * Builds the hellos about one master from the saved state, so that no configuration is announced
  * that a crash could undo.
  */
-final class HelloWriter {
-
-  private final EngineContext ctx;
-  private final MonitoredMaster master;
-  private final DurableState.Primary saved;
-
-  private HelloWriter(EngineContext ctx, MonitoredMaster master, DurableState.Primary saved) {
-    this.ctx = ctx;
-    this.master = master;
-    this.saved = saved;
-  }
+record HelloWriter(EngineContext ctx, MonitoredMaster master, DurableState.Primary saved) {
 
   /** Empty until the master is saved, and on a non-voter, which peers must not count. */
   static Optional<HelloWriter> of(EngineContext ctx, MonitoredMaster master) {

@@ -79,9 +79,7 @@ public record InfoReplyHandler(EngineContext ctx, MonitoredMaster master) {
   /** A view change needs the members that this supervisor has never seen attached, too. */
   private void discoverMembers() {
     for (Member member : ServerViews.knownMembers(master)) {
-      Endpoint.parse(member.address())
-          .map(master.topology::canonicalAddress)
-          .ifPresent(this::addReplica);
+      master.topology.parse(member.address()).ifPresent(this::addReplica);
     }
   }
 

@@ -33,7 +33,7 @@ final class ElectorateTest {
 
   private Optional<EngineReply> ask(String candidate, long epoch, long electorate) {
     return subject.ask(
-        id -> new Event.IsDownAsked(id, "10.0.0.1", 6379, epoch, candidate, electorate));
+        id -> new Event.IsDownAsked(id, "10.0.0.1", 6379, epoch, candidate, electorate, false));
   }
 
   private static Optional<EngineReply> vote(String leader, long epoch) {

@@ -92,7 +92,7 @@ final class VoteHandlerTest {
     EngineFixture subject = EngineFixture.fresh();
 
     Optional<EngineReply> reply =
-        subject.ask(id -> new Event.IsDownAsked(id, "10.0.0.99", 6379, 5, ALICE));
+        subject.ask(id -> new Event.IsDownAsked(id, "10.0.0.99", 6379, 5, ALICE, 0, false));
 
     assertThat(reply).isEqualTo(vote("*", 0));
     assertThat(subject.view().currentEpoch()).isEqualTo(Epoch.ZERO);
@@ -130,7 +130,7 @@ final class VoteHandlerTest {
                 List.of(first, second)));
 
     assertThat(subject.askVote(5, ALICE)).isEqualTo(vote(ALICE, 5));
-    assertThat(subject.ask(id -> new Event.IsDownAsked(id, "10.0.0.2", 6379, 5, BOB)))
+    assertThat(subject.ask(id -> new Event.IsDownAsked(id, "10.0.0.2", 6379, 5, BOB, 0, false)))
         .isEqualTo(vote(BOB, 5));
   }
 

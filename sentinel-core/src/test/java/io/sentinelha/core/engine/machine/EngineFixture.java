@@ -150,7 +150,8 @@ public final class EngineFixture {
 
   /** Asks for a vote as a peer does. */
   public Optional<EngineReply> askVote(long epoch, String candidate) {
-    return ask(id -> new Event.IsDownAsked(id, MASTER.host(), MASTER.port(), epoch, candidate));
+    return ask(
+        id -> new Event.IsDownAsked(id, MASTER.host(), MASTER.port(), epoch, candidate, 0, false));
   }
 
   public Effect.Save lastSave() {

@@ -100,7 +100,7 @@ final class HostNamesTest {
     subject.advance(2_000);
 
     for (String host : List.of("10.0.0.1", "redis-1")) {
-      assertThat(subject.ask(id -> new Event.IsDownAsked(id, host, 6379, 0, "*")))
+      assertThat(subject.ask(id -> new Event.IsDownAsked(id, host, 6379, 0, "*", 0, false)))
           .contains(new EngineReply.DownState(true, "*", 0));
     }
   }
@@ -126,7 +126,7 @@ final class HostNamesTest {
     assertThat(subject.announced()).noneMatch(line -> line.startsWith("+switch-master"));
     assertThat(subject.master().configEpoch()).isEqualTo(new Epoch(1));
     assertThat(subject.master().address().host()).isEqualTo("redis-1");
-    assertThat(subject.ask(id -> new Event.IsDownAsked(id, "REDIS-1", 6379, 0, "*")))
+    assertThat(subject.ask(id -> new Event.IsDownAsked(id, "REDIS-1", 6379, 0, "*", 0, false)))
         .contains(new EngineReply.DownState(true, "*", 0));
     assertThat(Set.of(MASTER)).contains(new Endpoint("REDIS-1.", 6379));
   }
