@@ -128,12 +128,12 @@ final class GroupObserver {
   }
 
   private long masters() {
-    return servers.stream().filter(ServerObserver::isMaster).count();
+    return servers.stream().filter(ServerObserver::isWritableMaster).count();
   }
 
   /** Whether all supervisors name the same server, and no other one is a master. */
   boolean isUnited() {
-    return masters() == (master.isMaster() ? 1 : 0)
+    return masters() == (master.isWritableMaster() ? 1 : 0)
         && group.processes.supervisors().stream()
             .allMatch(supervisor -> group.portNamedBy(supervisor.port) == master.server.port);
   }
@@ -161,7 +161,6 @@ final class GroupObserver {
     boolean isImport = group.scenario.has(incident -> incident.kind() == Kind.REPLICAOF_OUTSIDE);
     boolean isCopyLeft = servers.stream().anyMatch(s -> s.server.isRunning() && s.hasInitialKeys);
     return (wasCopyRedirected && !isCopyLeft && !isImport)
-        || servers.stream().anyMatch(s -> s.wasTakenFromOutside)
         || group.servers.stream().anyMatch(s -> s.isReplaced && !hasOutsideKeys(s));
   }
 

@@ -24,14 +24,12 @@ final class ServerObserver {
   /** When its present process started without its data, by System.nanoTime. */
   Optional<Long> emptiedNanos = Optional.empty();
 
-  /** Whether a supervisor attached it to the group while it replicated from an outside server. */
-  boolean wasTakenFromOutside;
-
   private final ComparedGroup group;
   private Map<String, String> info = Map.of();
   private long pid;
   private int supervisorCommands;
   private boolean isRedirected;
+  private boolean refusesWrites;
   private long validReplyMillis;
   private long downMillis = NEVER;
   private long isolatedMillis = NEVER;
@@ -50,18 +48,18 @@ final class ServerObserver {
       downMillis = now;
     }
     isRedirected = false;
-    boolean wasImporting = imports();
+    refusesWrites = reply.startsWith("MISCONF");
     info =
         server.isRunning()
             ? RespClient.info(
                 group.clients.call(server.port, "INFO", "replication", "commandstats"))
             : Map.of();
     if (!info.isEmpty()) {
-      record(now, wasImporting);
+      record(now);
     }
   }
 
-  private void record(long now, boolean wasImporting) {
+  private void record(long now) {
     if (pid != server.process.pid()) {
       pid = server.process.pid();
       supervisorCommands = 0;
@@ -71,7 +69,6 @@ final class ServerObserver {
     int commands = calls("slaveof") + calls("replicaof") - server.operatorCommands;
     int keys = GroupKeys.INITIAL.countOn(group.clients, server.port);
     isRedirected = commands > supervisorCommands && (hasInitialKeys || keys > 0);
-    wasTakenFromOutside |= commands > supervisorCommands && wasImporting && upstream().isPresent();
     supervisorCommands = commands;
     hasInitialKeys = keys < 0 ? hasInitialKeys : keys > 0;
     if ("0".equals(info.get("min_slaves_good_slaves")) && isMaster()) {
@@ -91,6 +88,11 @@ final class ServerObserver {
 
   boolean isMaster() {
     return "master".equals(info.get("role"));
+  }
+
+  /** After a failed save, a master takes no writes, and would exit if it were demoted. */
+  boolean isWritableMaster() {
+    return isMaster() && !refusesWrites;
   }
 
   /** Whether it has the group's data, and answers. */
