@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.sentinelha.it.CheckedCommand;
 import io.sentinelha.it.chaos.Images;
 import io.sentinelha.testkit.SharesCores;
+import io.sentinelha.testkit.Soak;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,9 +48,16 @@ final class ReleaseTest {
         "sh",
         directory.toString(),
         clone.toString());
+    // The compiler has just run on the same sources, and would take longer than all tests here.
+    boolean reusesClasses = !Soak.isOn();
+    if (reusesClasses) {
+      String copy = "tar -c */target/classes | tar -C \"$0\" -x";
+      CheckedCommand.run(CheckedCommand.ROOT, "sh", "-ec", copy, clone.toString());
+    }
     CheckedCommand.run(
         clone,
         "mvn",
+        "-Dmaven.main.skip=" + reusesClasses,
         "-B",
         "-q",
         "-P",
