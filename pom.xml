@@ -353,6 +353,13 @@
       </properties>
     </profile>
     <profile>
+      <!-- For bin/test: the checks compile into a directory of their own, while the tests run. -->
+      <id>lint</id>
+      <build>
+        <directory>${project.basedir}/target/lint</directory>
+      </build>
+    </profile>
+    <profile>
       <id>second-tier</id>
       <activation>
         <property>
