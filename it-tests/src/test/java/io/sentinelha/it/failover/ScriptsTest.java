@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.it.GroupBuilder;
 import io.sentinelha.it.Product;
+import io.sentinelha.testkit.Soak;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,8 +21,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Notification and reconfiguration scripts are called in a failover as by Redis Sentinel. */
 final class ScriptsTest {
 
+  /** The run with redis-sentinel only confirms the expectations. */
   static Stream<List<String>> supervisors() {
-    return Stream.of(Product.SUPERVISOR, Product.REDIS_SENTINEL);
+    return Stream.of(Product.SUPERVISOR, Product.REDIS_SENTINEL).limit(Soak.choose(1, 2));
   }
 
   @ParameterizedTest

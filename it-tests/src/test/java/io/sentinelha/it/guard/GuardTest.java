@@ -13,6 +13,7 @@ import io.sentinelha.it.Query;
 import io.sentinelha.it.Standalone;
 import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
+import io.sentinelha.testkit.Soak;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -39,7 +40,7 @@ class GuardTest {
    */
   private static final int MAX_CHECKS = 3;
 
-  private static final int REPAIRS = 5;
+  private static final int REPAIRS = Soak.choose(2, 5);
 
   @TempDir Path directory;
 

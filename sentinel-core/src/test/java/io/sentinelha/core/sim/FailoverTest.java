@@ -9,6 +9,7 @@ import io.sentinelha.core.engine.Guard;
 import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.testkit.Slow;
+import io.sentinelha.testkit.Soak;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +18,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests complete failovers over many seeds: which replica is promoted, how soon, and which events
@@ -90,8 +90,13 @@ final class FailoverTest {
     assertThat(promotions(world)).isEqualTo(1);
   }
 
+  /** Each run with a thousand replicas takes many seconds. */
+  static LongStream fewSeeds() {
+    return seeds().limit(Soak.choose(1, 3));
+  }
+
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3})
+  @MethodSource("fewSeeds")
   @Slow
   void masterWithManyReplicasIsReplacedAsQuickly(long seed) {
     SimulationRun world = SimulationRun.of(seed, 3, 1_000, SETTINGS);
