@@ -165,6 +165,16 @@ final class ComparedGroup implements AutoCloseable {
     return address.size() == 2 ? Integer.parseInt(RespClient.text(address.get(1))) : 0;
   }
 
+  /** Whether it had left the group when the supervisors lost their files, so that none knows it. */
+  boolean isUndiscoverable(ComparedServer server) {
+    return scenario.has(incident -> incident.kind() == Incident.Kind.REDEPLOY)
+        && server.operatorCommands > 0
+        && processes.supervisors().stream()
+            .map(supervisor -> clients.call(supervisor.port, "SENTINEL", "REPLICAS", NAME))
+            .flatMap(reply -> RespClient.elements(reply).stream().map(RespClient::toMap))
+            .noneMatch(replica -> String.valueOf(server.port).equals(replica.get("port")));
+  }
+
   boolean isReplica(ComparedServer server) {
     return clients.text(server.port, "INFO", "replication").contains("role:slave");
   }

@@ -131,9 +131,11 @@ final class GroupObserver {
     return servers.stream().filter(ServerObserver::isWritableMaster).count();
   }
 
-  /** Whether all supervisors name the same server, and no other one is a master. */
+  /** Whether all supervisors name the same server, and no other one of the group is a master. */
   boolean isUnited() {
-    return masters() == (master.isWritableMaster() ? 1 : 0)
+    return servers.stream()
+            .filter(other -> !other.equals(master) && other.isWritableMaster())
+            .allMatch(other -> group.isUndiscoverable(other.server))
         && group.processes.supervisors().stream()
             .allMatch(supervisor -> group.portNamedBy(supervisor.port) == master.server.port);
   }
