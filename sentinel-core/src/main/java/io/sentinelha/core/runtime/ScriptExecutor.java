@@ -38,7 +38,8 @@ final class ScriptExecutor implements AutoCloseable {
   /** A script that redirects clients must run even if the disk hangs. */
   private static final long FILE_WAIT_MILLIS = 2_000;
 
-  private static final File RELAY = new File("/bin/cat");
+  private static final File SHELL = new File("/bin/sh");
+  private static final File CAT = new File("/bin/cat");
 
   /** Receives the numbers of running and queued scripts whenever they change. */
   @FunctionalInterface
@@ -151,11 +152,16 @@ final class ScriptExecutor implements AutoCloseable {
 
   /**
    * Pipes the output through cat. Java closes a process's output when it exits, which would kill
-   * its background children on their next write; cat lives as long as any writer does.
+   * its background children on their next write; cat lives as long as any writer does. If the
+   * supervisor exits first, a second cat discards the rest.
    */
-  private static List<ProcessBuilder> withRelay(ProcessBuilder script) {
-    return RELAY.canExecute()
-        ? List.of(script, new ProcessBuilder(RELAY.getPath()))
+  static List<ProcessBuilder> withRelay(ProcessBuilder script) {
+    String relay = CAT + " || exec " + CAT + " >/dev/null";
+    return SHELL.canExecute() && CAT.canExecute()
+        ? List.of(
+            script,
+            new ProcessBuilder(SHELL.getPath(), "-c", relay)
+                .redirectError(ProcessBuilder.Redirect.DISCARD))
         : List.of(script);
   }
 

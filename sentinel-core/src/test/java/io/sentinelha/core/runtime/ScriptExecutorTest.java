@@ -153,6 +153,18 @@ final class ScriptExecutorTest {
   }
 
   @Test
+  void aScriptMayGoOnPrintingAfterTheSupervisorHasExited() throws Exception {
+    List<Process> started =
+        ProcessBuilder.startPipeline(
+            ScriptExecutor.withRelay(new ProcessBuilder(script("read word; seq 200000"))));
+    started.get(1).getInputStream().close(); // As the supervisor's exit does.
+    started.get(0).getOutputStream().close();
+
+    assertThat(started.get(0).waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
+    assertThat(started.get(0).exitValue()).isZero();
+  }
+
+  @Test
   void aScriptThatTimesOutIsKilled() throws Exception {
     run(50, script("exec sleep 600"));
     assertThat(next(said)).startsWith("-script-timeout " + folder.resolve("script") + " ");
