@@ -126,6 +126,7 @@ final class RunCommand implements Callable<Integer> {
     GracefulShutdown.PROCESS.register(end::countDown, SHUTDOWN_TIMEOUT_MILLIS);
     try (SupervisorDaemon running = SupervisorDaemon.start(file, recording, end::countDown)) {
       running.notifyReady();
+      Daemonizer.reportStarted();
       end.await();
       running.systemd().stopping();
     }

@@ -76,6 +76,7 @@ final class ServerCommand implements Callable<Integer> {
           server.port());
       logMemory();
       pidFile.path().ifPresent(path -> log.debug("The process id is in {}", path));
+      Daemonizer.reportStarted();
 
       SystemdNotifier systemd =
           SystemdNotifier.of(parse(config.word("supervised").orElse("no"), Supervision.NO));

@@ -211,11 +211,8 @@ final class SupervisorDaemonTest {
     try (ChildProcess starter = Programs.startSentinel(folder, arguments.toArray(String[]::new))) {
       assertThat(starter.awaitExit()).as(starter.output()).isZero();
     }
+    assertThat(pidFile).as("an init script reads it next").content().endsWith("\n");
     await().atMost(PATIENCE).until(() -> redisCli("-p", port, "ping").equals("PONG"));
-    // The pid file is written after the daemon starts serving.
-    await()
-        .atMost(PATIENCE)
-        .until(() -> Files.exists(pidFile) && Files.readString(pidFile).endsWith("\n"));
     return ProcessHandle.of(Long.parseLong(Files.readString(pidFile).strip())).orElseThrow();
   }
 
