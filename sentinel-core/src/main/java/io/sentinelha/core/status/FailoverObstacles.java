@@ -233,7 +233,8 @@ record FailoverObstacles(
           "no-replica",
           "no replica is known",
           "start the group's replicas. If the group has had data, they must have "
-              + "it: add no empty one now");
+              + "it: add no empty one now. If they run already, remove the master from every"
+              + " supervisor, and monitor one of them instead");
     }
     return attached.isEmpty()
         ? Finding.critical(

@@ -47,9 +47,10 @@ final class LosslessFindings {
           Finding.critical(
               "no-term",
               "the master has sync-requires-term, and confirms no write until supervisors elect it",
-              "if the group has had data, start its other servers with that data, and"
-                  + " add no empty one. If it is new, set write-safety lossless on every "
-                  + "supervisor, and let all replicas connect"));
+              "if the group has had data, start its other servers with that data, and add no"
+                  + " empty one. If they run already, they refuse this master: remove it from"
+                  + " every supervisor, and monitor one of them instead. If the group is new, set"
+                  + " write-safety lossless on every supervisor, and let all replicas connect"));
     }
     if (!primary.settings().isLossless() || primary.isFailingOver()) {
       return Optional.empty();
@@ -63,6 +64,28 @@ final class LosslessFindings {
                         "the master confirms no write until a view change has confirmed it",
                         "start the servers and supervisors that are down. To proceed without those servers, which may lose writes")
                     .withLastResort(commands.sentinel("failover")));
+  }
+
+  /**
+   * Present if the node belongs to another group than the one that the master leads, as after a
+   * restore that left it out. Neither the supervisors nor the server ever cross that boundary.
+   */
+  static Optional<Finding> otherGroup(PrimaryView master, NodeView node) {
+    Optional<Long> era =
+        report(master.node()).filter(Report::leading).flatMap(Report::view).map(View::era);
+    return report(node)
+        .flatMap(Report::view)
+        .filter(view -> era.isPresent() && view.era() != era.get())
+        .map(
+            any ->
+                Finding.warning(
+                    "left-alone",
+                    node.address()
+                        + " is not made a replica: it has the files of an earlier or another"
+                        + " lossless group",
+                    "it may have writes that this group lacks. To let it join without them, stop"
+                        + " it, move its data files and replication.view elsewhere, and start it"
+                        + " again"));
   }
 
   /** Present if a change of the replica set waits for members, and all writes wait with it. */

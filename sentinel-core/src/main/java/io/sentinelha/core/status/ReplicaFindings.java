@@ -18,9 +18,12 @@ final class ReplicaFindings {
   static Optional<Finding> of(MasterFacts facts, NodeView replica) {
     PrimaryView master = facts.master();
     boolean isStable = !master.node().isDown() && !master.isFailingOver() && replica.infoAt() >= 0;
+    Optional<Finding> otherGroup = LosslessFindings.otherGroup(master, replica);
     Optional<Finding> found = Optional.empty();
     if (replica.isDown()) {
       found = Optional.of(down(facts, replica).from(replica.downSince()));
+    } else if (otherGroup.isPresent()) {
+      found = otherGroup;
     } else if (master.leftAlone().containsKey(replica.address())) {
       found = Optional.of(leftAlone(facts, replica, master.leftAlone().get(replica.address())));
     } else if (isStable && replica.reportedRole() == Role.PRIMARY) {
@@ -175,6 +178,12 @@ final class ReplicaFindings {
               "wait for the supervisors to reconfigure it. To replace its data with "
                   + "the master's now")
           .withCommand(replicaOf(facts, replica.address(), to));
+    }
+    if (Confirmations.awaitsTerm(master.node())) {
+      return Finding.warning(
+          "replica-unlinked",
+          text,
+          "keep it running with its files: it waits for an elected master");
     }
     return Finding.warning(
         "replica-unlinked",

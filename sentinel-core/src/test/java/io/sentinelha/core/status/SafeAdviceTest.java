@@ -4,6 +4,8 @@ import static io.sentinelha.core.status.GroupOfThree.FIRST;
 import static io.sentinelha.core.status.GroupOfThree.MASTER;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.machine.EngineFixture;
 import java.util.List;
 import java.util.Map;
@@ -67,6 +69,52 @@ final class SafeAdviceTest {
     assertThat(LosslessFindings.obstacle(group.engine.master()).orElseThrow().remedy())
         .contains("start " + FIRST, "their data")
         .doesNotContain("add");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"role:master", "master_link_status:down"})
+  void aServerThatARestoreLeftOutIsNotWaitedFor(String role) {
+    String earlierGroup = " replication_view:2/1.1.0;1,2@" + FIRST;
+    MasterFacts facts = new GroupOfThree("lossless").with(FIRST, role + earlierGroup).facts();
+
+    Finding found = ReplicaFindings.of(facts, replica(facts)).orElseThrow();
+
+    assertThat(found.code()).isEqualTo("left-alone");
+    assertThat(found.remedy()).contains("move its data files and replication.view");
+  }
+
+  @Test
+  void aMemberThatWaitsForAnElectionIsNotSuspectedOfAWrongPassword() {
+    MasterFacts facts =
+        new GroupOfThree("lossless")
+            .with(MASTER, "replication_leading:0")
+            .with(FIRST, "master_link_status:down")
+            .facts();
+
+    assertThat(ReplicaFindings.of(facts, replica(facts)).orElseThrow().remedy())
+        .contains("waits for an elected master");
+  }
+
+  /** Members refuse an empty master, so supervisors without state never discover them. */
+  @Test
+  void supervisorsThatKnowOnlyAnEmptyMasterAreToldToMonitorAMember() {
+    EngineFixture engine = EngineFixture.fresh();
+    engine.ask(id -> new Event.Set(id, EngineFixture.NAME, List.of("quorum", "1")));
+    engine.connect(MASTER);
+    engine.answerInfo(MASTER, "role:master\r\natomicvar_api:java\r\nreplication_awaits_term:1");
+    MasterFacts facts =
+        new MasterFacts(engine.view(), engine.master(), engine.now(), Observations.NONE);
+
+    assertThat(cause(facts).remedy()).contains("monitor one of them");
+    assertThat(FailoverObstacles.first(facts).orElseThrow().remedy())
+        .contains("monitor one of them");
+  }
+
+  private static NodeView replica(MasterFacts facts) {
+    return facts.master().replicas().stream()
+        .filter(node -> node.address().equals(FIRST))
+        .findFirst()
+        .orElseThrow();
   }
 
   @ParameterizedTest

@@ -79,7 +79,8 @@ record ViewFile(ServerState state, String durability, boolean syncReads) {
           path
               + " is damaged or was written by a newer version. Delete it to let this server rejoin"
               + " its group as a new member. That counts as a lost disk, so do it on one server at a"
-              + " time, and only if the other members have their data",
+              + " time, and only if the other members have their data. If several servers have such a"
+              + " file, an outdated member could win: see 'Restore by files' in the manual",
           e);
     }
   }
