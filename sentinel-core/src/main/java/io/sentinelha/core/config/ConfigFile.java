@@ -69,7 +69,7 @@ public final class ConfigFile {
   private final Set<String> known;
   private byte[] stateFileContent = new byte[0];
   private boolean leftoversDeleted;
-  private boolean isViewUnsaved;
+  private volatile boolean isViewUnsaved;
   private Optional<StateLock> lock = Optional.empty();
 
   /** What {@link #lines} set, without the state file. */
@@ -450,23 +450,28 @@ public final class ConfigFile {
 
   private void writeStateFile(StateFileContent stateFile) throws StepFailed, IOException {
     Path file = sources.stateFile();
-    if (stateFile.isEmpty()) {
-      return;
-    }
     byte[] content = StateFileJson.write(stateFile);
-    if (!Arrays.equals(content, stateFileContent) || !Files.exists(file)) {
+    if (!stateFile.isEmpty()
+        && (!Arrays.equals(content, stateFileContent) || !Files.exists(file))) {
       try {
         disk.replace(file, content);
         stateFileContent = content;
-        isViewUnsaved = false;
       } catch (StepFailed e) {
-        // A full disk or a read-only directory must not keep the supervisor from voting.
+        // A view is no promise, and refusing to vote would protect nothing: only a supervisor that
+        // has restarted lacks the view, and by then it has nothing unsaved.
         if (!lacksOnlyViews(file, stateFile)) {
           throw e;
         }
         warnOfUnsavedView(file, e);
+        return;
       }
     }
+    isViewUnsaved = false;
+  }
+
+  /** Whether a restart would forget the replica set of a lossless group, or its last change. */
+  public boolean isViewUnsaved() {
+    return isViewUnsaved;
   }
 
   private boolean lacksOnlyViews(Path file, StateFileContent wanted) {

@@ -195,7 +195,7 @@ public final class ConfigFileStateStore implements StateStore {
   public void close() {
     synchronized (file) {
       try {
-        if (needsCompaction()) {
+        if (needsCompaction() || file.isViewUnsaved()) {
           compact();
         }
         votes.delete();

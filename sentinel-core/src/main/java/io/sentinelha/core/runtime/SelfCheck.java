@@ -74,6 +74,14 @@ final class SelfCheck {
       found.add(Finding.advice("config", warning.toString(), "change the file, and restart"));
     }
     file.outdatedSettings().map(this::outdated).ifPresent(found::add);
+    if (file.isViewUnsaved()) {
+      found.add(
+          Finding.advice(
+              "view-unsaved",
+              "could not save the replica set of a lossless group, and would forget it in a restart",
+              "free disk space or make %s writable, and send it SENTINEL FLUSHCONFIG; or use --state-dir"
+                  .formatted(stateDirectory)));
+    }
     if (config.server().tls().acceptsAnyName()) {
       found.add(
           Finding.advice(

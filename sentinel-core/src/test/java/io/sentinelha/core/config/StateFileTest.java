@@ -16,6 +16,7 @@ import io.sentinelha.core.engine.Guard;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.Removal;
 import io.sentinelha.core.engine.SettingOptions;
+import io.sentinelha.quorum.view.View;
 import io.sentinelha.quorum.view.ViewText;
 import io.sentinelha.resp.file.FileOps;
 import java.io.IOException;
@@ -25,6 +26,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -102,20 +105,40 @@ class StateFileTest {
     assertThat(home.read().state().primaries().get(0).view()).isEqualTo(ViewText.view(text));
   }
 
-  @Test
-  void aStateFileThatCannotBeWrittenFailsASaveUnlessItOnlyLacksAView() throws Exception {
+  private ConfigFile withStateFileRefused(BooleanSupplier isFull) throws ConfigException {
     home.with(MAIN, ORDERS);
     FileOps refusing =
         new FileOps() {
           @Override
           public void rename(Path from, Path to) throws IOException {
-            if (to.endsWith(SIDE)) {
+            if (to.endsWith(SIDE) && isFull.getAsBoolean()) {
               throw new IOException("No space left on device");
             }
             super.rename(from, to);
           }
         };
-    ConfigFile file = ConfigFile.open(home.source(), () -> "a".repeat(40), refusing);
+    return ConfigFile.open(home.source(), () -> "a".repeat(40), refusing);
+  }
+
+  @Test
+  void anUnsavedViewIsReportedAndSavedBeforeTheSupervisorStops() throws Exception {
+    AtomicBoolean isFull = new AtomicBoolean(true);
+    ConfigFile file = withStateFileRefused(isFull::get);
+    ConfigFileStateStore store = new ConfigFileStateStore(file);
+    Optional<View> view = ViewText.view("88/1.2.0;1,a@host:1");
+    store.save(StateChanges.view(file.config().state(), "orders", view), false);
+    assertThat(file.isViewUnsaved()).isTrue();
+
+    isFull.set(false);
+    store.close();
+
+    assertThat(file.isViewUnsaved()).isFalse();
+    assertThat(home.read().state().primaries().get(0).view()).isEqualTo(view);
+  }
+
+  @Test
+  void aStateFileThatCannotBeWrittenFailsASaveUnlessItOnlyLacksAView() throws Exception {
+    ConfigFile file = withStateFileRefused(() -> true);
     DurableState state =
         StateChanges.view(file.config().state(), "orders", ViewText.view("88/1.2.0;1,a@host:1"));
     Optional<DurableState.Pause> pause = Optional.of(new DurableState.Pause(1, 2, "upgrade"));
