@@ -9,7 +9,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Periodic replication work, once a second: pings replicas, disconnects those that time out, starts
- * pending full syncs and frees an unused backlog.
+ * pending full syncs, syncs {@code replication.acked} and frees an unused backlog.
  */
 final class ReplicationCron {
 
@@ -44,6 +44,7 @@ final class ReplicationCron {
     parts.fullSyncs().sendKeepAlives();
     parts.replicas().disconnectTimedOut();
     parts.fullSyncs().beginIfDue();
+    parts.participant().syncAcknowledged();
     freeUnusedBacklog();
   }
 

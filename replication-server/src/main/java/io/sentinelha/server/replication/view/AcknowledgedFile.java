@@ -39,6 +39,7 @@ final class AcknowledgedFile {
   private final byte[] record = new byte[BYTES];
   private @Nullable FileChannel channel;
   private boolean writeFails;
+  private boolean isUnsynced;
   private volatile boolean isSyncing;
 
   /** The rank that this member has recorded; none if the file is missing or another member's. */
@@ -72,6 +73,7 @@ final class AcknowledgedFile {
         channel.write(bytes, bytes.position());
       }
       writeFails = false;
+      isUnsynced = true;
     } catch (IOException e) {
       if (!writeFails) {
         log.error(
@@ -84,12 +86,13 @@ final class AcknowledgedFile {
     return !writeFails;
   }
 
-  /** Starts an fsync, unless one is running. */
+  /** Starts an fsync if the record has changed, unless one is running. */
   void sync(Executor helper) {
     FileChannel open = channel;
-    if (open == null || isSyncing) {
+    if (open == null || !isUnsynced || isSyncing) {
       return;
     }
+    isUnsynced = false;
     isSyncing = true;
     helper.execute(
         () -> {

@@ -30,7 +30,6 @@ public final class LosslessParticipant {
 
   private static final Logger log = LoggerFactory.getLogger(LosslessParticipant.class);
   private static final int ID_LENGTH = 12;
-  private static final long SYNC_MILLIS = 1000;
 
   private final DataEngine engine;
   private final Persistence persistence;
@@ -44,7 +43,6 @@ public final class LosslessParticipant {
   /** The position whose rank {@link #acknowledged} has. */
   private @Nullable SavedReplicationPosition recorded;
 
-  private long nextSyncMillis;
   private ServerState state;
   private String savedDurability = Persistence.VOLATILE;
   private boolean savedSyncReads;
@@ -262,11 +260,14 @@ public final class LosslessParticipant {
       return false;
     }
     recorded = end;
-    if (savedDurability.equals(Persistence.SURVIVES_REBOOT) && engine.now() >= nextSyncMillis) {
-      nextSyncMillis = engine.now() + SYNC_MILLIS;
+    return true;
+  }
+
+  /** Called once a second, so that the last writes of a burst need no further one to be synced. */
+  public void syncAcknowledged() {
+    if (savedDurability.equals(Persistence.SURVIVES_REBOOT)) {
       acknowledged.sync(persistence.syncHelper());
     }
-    return true;
   }
 
   /** The fields of INFO replication. */
