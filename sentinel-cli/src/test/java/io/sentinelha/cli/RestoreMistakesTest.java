@@ -27,6 +27,9 @@ final class RestoreMistakesTest {
 
   private static final String END_WITHOUT_CHECKSUM = "\377" + "\0".repeat(8);
 
+  private static final String LIBRARY =
+      "\365\072#!lua name=l\nredis.register_function('f', function() end)\n";
+
   private Path folder;
   private SupervisedGroup group;
   private Member master;
@@ -99,6 +102,7 @@ final class RestoreMistakesTest {
     assertRefused("it is empty", content -> "");
     assertRefused("it is compressed", content -> "\037\213" + content);
     assertRefused("has no keys", content -> "REDIS0009" + END_WITHOUT_CHECKSUM);
+    assertRefused("has no keys", content -> "REDIS0010" + LIBRARY + END_WITHOUT_CHECKSUM);
     assertRefused(
         "cannot load RDB version 12", content -> "REDIS0012\0\1k\1v" + END_WITHOUT_CHECKSUM);
     assertRefused(
@@ -157,7 +161,7 @@ final class RestoreMistakesTest {
   @Test
   void aFailedBackupKeepsTheOldFileAndLeavesNoOther() throws IOException {
     Path old = Files.createDirectory(folder.resolve("backups")).resolve("old.rdb");
-    Files.writeString(old, "yesterday");
+    Files.copy(Path.of(file), old);
     assertThat(group.cli("backup", old.toString()).err()).contains("Add --yes");
 
     group.onAll("ACL SETUSER default -sync");
@@ -166,10 +170,30 @@ final class RestoreMistakesTest {
     } finally {
       group.onAll("ACL SETUSER default +sync");
     }
-    assertThat(old).hasContent("yesterday");
+    assertThat(old).hasSameBinaryContentAs(Path.of(file));
     try (Stream<Path> files = Files.list(old.getParent())) {
       assertThat(files).containsExactly(old);
     }
+  }
+
+  @Test
+  void aBackupDoesNotReplaceAFileOfAnotherKind() throws IOException {
+    Path notes = Files.writeString(folder.resolve("notes.txt"), "notes");
+
+    assertThat(group.cli("backup", notes.toString(), "--yes").err()).contains("not an RDB file");
+    assertThat(notes).hasContent("notes");
+  }
+
+  @Test
+  void aBackupWithoutKeysReplacesOneWithKeysOnlyByForce() throws IOException {
+    Path last = Files.copy(Path.of(file), folder.resolve("last.rdb"));
+    master.run("FLUSHALL");
+
+    assertThat(group.cli("backup", last.toString(), "--yes").err()).contains("group has none");
+    assertThat(last).hasSameBinaryContentAs(Path.of(file));
+
+    assertThat(group.cli("backup", last.toString(), "--yes", "--force").out()).contains("0 keys");
+    assertThat(group.cli("backup", last.toString(), "--yes").status()).isZero();
   }
 
   @Test

@@ -42,7 +42,7 @@ import picocli.CommandLine.Parameters;
       "",
       "The snapshot comes from a replica that has every write made before the command started."
           + " The file gets its name only after it has been verified, and only its owner may"
-          + " read it. On the data nodes, the user needs INFO, REPLCONF and SYNC."
+          + " read a new file. On the data nodes, the user needs INFO, REPLCONF and SYNC."
     },
     exitCodeList = {"0:the backup is complete and verified", ClientCommand.NO_SUCH_MASTER},
     footer = {
@@ -71,6 +71,12 @@ public final class BackupCommand extends ClientCommand {
 
   @Option(names = "--yes", description = "Replace an existing file without asking.")
   private boolean yes;
+
+  @Option(
+      names = "--force",
+      description =
+          "Replace a file that is no RDB file, or a backup that has keys by one that has none.")
+  private boolean force;
 
   @Override
   public Integer call() {
@@ -110,12 +116,22 @@ public final class BackupCommand extends ClientCommand {
     if (!Files.isRegularFile(path)) {
       throw usageError("'" + file + "' is not a regular file: name one, or - for standard output");
     }
+    if (!force && BackupFile.kindOf(path) == BackupFile.Kind.FOREIGN) {
+      throw keep(path, "it is not an RDB file");
+    }
     Terminal.requireConsent("this replaces the file " + TextValidator.visible(file), yes);
     try {
       return path.toRealPath();
     } catch (IOException e) {
       throw cannotWrite(file, e);
     }
+  }
+
+  private static CommandFailedException keep(Path path, String why) {
+    return new CommandFailedException(
+        TextValidator.visible(
+            "no backup was made, and %s was kept, because %s. Choose another name, or add --force"
+                .formatted(path, why)));
   }
 
   private Endpoint named(GroupAddresses addresses, String text) {
@@ -162,6 +178,12 @@ public final class BackupCommand extends ClientCommand {
       SnapshotDownload.Result result;
       try (OutputStream out = Files.newOutputStream(temporary)) {
         result = download(source, out);
+      }
+      // After a loss of data, a scheduled or mistyped backup would destroy the only remedy.
+      if (!force
+          && result.keys().equals(Optional.of(0L))
+          && BackupFile.kindOf(path) == BackupFile.Kind.WITH_KEYS) {
+        throw keep(path, "it has keys and the group has none");
       }
       file.replaceWith(temporary);
       return result;

@@ -17,6 +17,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
@@ -32,6 +33,13 @@ final class BackupFile implements AutoCloseable {
   @FunctionalInterface
   interface Sink {
     void accept(byte[] bytes, int from, int length) throws IOException;
+  }
+
+  /** What would be lost if a file were replaced. */
+  enum Kind {
+    WITHOUT_KEYS,
+    WITH_KEYS,
+    FOREIGN
   }
 
   static final String BY_FILES = "see \"Restore by files\" in the manual's operations.md";
@@ -72,6 +80,27 @@ final class BackupFile implements AutoCloseable {
     }
   }
 
+  /** Reads only as far as the first key. A file that cannot be read so far may have keys. */
+  static Kind kindOf(Path path) {
+    try (BackupFile file = new BackupFile(path.toString(), FileChannel.open(path))) {
+      if (file.size == 0) {
+        return Kind.WITHOUT_KEYS;
+      }
+      if (!RdbVersion.hasSignature(file.header())) {
+        return Kind.FOREIGN;
+      }
+      return file.next(file.scan()) == null ? Kind.WITHOUT_KEYS : Kind.WITH_KEYS;
+    } catch (NoSuchFileException e) {
+      return Kind.WITHOUT_KEYS;
+    } catch (IOException | CommandFailedException e) {
+      return Kind.WITH_KEYS;
+    }
+  }
+
+  private byte[] header() {
+    return read(0, (int) Math.min(size, RdbVersion.HEADER_BYTES));
+  }
+
   private static FileChannel spool(InputStream in, PrintWriter err) throws IOException {
     String directory =
         Optional.ofNullable(System.getenv("TMPDIR")).orElse(System.getProperty("java.io.tmpdir"));
@@ -106,7 +135,7 @@ final class BackupFile implements AutoCloseable {
 
   /** Starts a pass over the keys, which ends any earlier pass. */
   RdbScanner scan() {
-    byte[] header = read(0, (int) Math.min(size, RdbVersion.HEADER_BYTES));
+    byte[] header = header();
     if (!RdbVersion.hasSignature(header) || header.length < RdbVersion.HEADER_BYTES) {
       throw new CommandFailedException(name + " is not an RDB file" + guessKind(header));
     }

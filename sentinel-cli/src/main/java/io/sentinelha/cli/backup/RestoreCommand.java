@@ -147,7 +147,7 @@ public final class RestoreCommand extends ClientCommand {
                   group.master().address());
       long keysThere = RestoreChecks.keysOn(group.master(), database);
       int librariesThere = scope.isEverything() ? RestoreChecks.librariesOn(group.master()) : 0;
-      if (contents.keys() + libraries == 0 && (keysThere > 0 || !scope.isEverything())) {
+      if (contents.keys() == 0 && (keysThere > 0 || !scope.isEverything())) {
         throw new CommandFailedException(
             "nothing was changed: %s has no keys%s%s"
                 .formatted(
