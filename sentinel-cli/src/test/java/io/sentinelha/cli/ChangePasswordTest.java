@@ -82,6 +82,10 @@ final class ChangePasswordTest {
         List.of("requirepass old-default", "sentinel auth-pass m old-default"));
     assertThat(change("default", "--finish", "--yes").err()).contains("without --finish first");
 
+    String old = Files.writeString(folder.resolve("old.txt"), "old-default").toString();
+    String[] unchanged = {"default", "-a", "old-default", "--new-password-file", old};
+    assertThat(group.cli("change-password", unchanged).err()).contains("already the only password");
+
     Member replica = group.replica();
     replica.stop();
     assertThat(change("default").status()).isEqualTo(6);
@@ -90,7 +94,6 @@ final class ChangePasswordTest {
     replica.start();
 
     assertSucceeds(change("default"));
-    String old = Files.writeString(folder.resolve("old.txt"), "old-default").toString();
     String[] mistake = {
       "default", "--finish", "--yes", "-a", "new-default", "--new-password-file", old
     };

@@ -152,6 +152,14 @@ final class GroupSettingsTest {
     }
 
     @Test
+    void differentPrioritiesAreShownAndReplacedOnlyWithConsent() throws IOException {
+      replica.run("CONFIG SET replica-priority 0");
+
+      refused("'0' on " + replica.address(), "set-server", "replica-priority", "100");
+      succeeds("set-server", "replica-priority", "100", "--yes");
+    }
+
+    @Test
     void harmfulSettingsAreRefused() throws IOException {
       refused("has no setting", "set-server", "max-memory", "1gb");
       refused("rejected the value", "set-server", "maxmemory-policy", "lru");
@@ -172,6 +180,12 @@ final class GroupSettingsTest {
       assertThat(group.onAll("AUTH app a-secret", "PING")).allMatch(r -> r.startsWith("NOPERM"));
       assertThat(savedUsers(replica)).contains("user app on");
 
+      refused("no user 'ap'", "set-user", "ap", "-flushall");
+      refused("locks out clients", "set-user", "app", "off");
+      refused("locks out clients", "set-user", "app", "reset", "on", "~*", "+@read");
+      refused("deletes a password", "set-user", "app", "nopass");
+      succeeds("set-user", "app", "resetpass", ">b-secret", "--yes");
+
       refused("--yes", "remove-user", "app");
       succeeds("remove-user", "app", "--yes");
       assertThat(group.onAll("ACL USERS")).noneMatch(users -> users.contains("app"));
@@ -188,6 +202,7 @@ final class GroupSettingsTest {
       refused("__sentinel__:hello", "set-user", "supervisor", "resetchannels");
       refused("change-password", "set-user", "supervisor", "<s-secret", ">x-secret");
       refused("your own user", "set-user", "default", "off");
+      refused("your own user", "set-user", "default", ">x-secret", "--yes");
       refused("rejects the rules", "set-user", "typo", "on", "x-secret");
       succeeds("set-user", "supervisor", "-flushall");
     }

@@ -150,6 +150,10 @@ public final class ChangePasswordCommand extends GroupChangeCommand {
   }
 
   private Plan planStart(PasswordChange change) {
+    // Both runs would succeed, and leave the password valid that the operator wants to retire.
+    if (!change.hasOldPasswords() && !report.has(Result.UNREACHABLE)) {
+      refuse("this is already the only password of '%s'. Give a new one".formatted(user));
+    }
     return new Plan()
         .step(
             "will add the new password of '%s' in %s, on %s"

@@ -125,7 +125,7 @@ abstract class GroupChangeCommand extends ClientCommand {
   }
 
   final GroupLogins logins(List<NodeState> nodes) {
-    return new GroupLogins(nodes, new ServerAccess(target).login().user().orElse("default"));
+    return new GroupLogins(nodes, new ServerAccess(target).login());
   }
 
   /** Whether the supervisors manage the settings of write-safety. */

@@ -1,6 +1,7 @@
 package io.sentinelha.cli.settings;
 
 import io.sentinelha.cli.data.ErrorReplyException;
+import io.sentinelha.core.engine.Credentials;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -39,7 +40,7 @@ final class GroupLogins {
       List.of("info", "acl|list", "acl|setuser", "acl|save", "config|get", "config|rewrite");
 
   private final List<NodeState> nodes;
-  private final String operator;
+  private final Credentials operator;
 
   /** The user of each supervisor that is connected, by the first eight digits of its ID. */
   private final Map<String, String> supervisorUsers = new HashMap<>();
@@ -49,7 +50,7 @@ final class GroupLogins {
 
   private final Map<String, Integer> connections = new HashMap<>();
 
-  GroupLogins(List<NodeState> nodes, String operator) {
+  GroupLogins(List<NodeState> nodes, Credentials operator) {
     this.nodes = nodes;
     this.operator = operator;
     for (NodeState node : nodes) {
@@ -113,8 +114,10 @@ final class GroupLogins {
         : supervisorUsers.containsValue(user)) {
       found = found.or(() -> change.supervisorsLoss(mayRetirePasswords));
     }
-    return found.or(
-        () -> user.equals(operator) ? change.loss("your own user", OF_OPERATOR) : Optional.empty());
+    if (user.equals(operator.user().orElse("default"))) {
+      found = found.or(() -> change.operatorsLoss(operator.password().orElse("")));
+    }
+    return found;
   }
 
   private record Change(NodeState node, AclRules before, AclRules after) {
@@ -129,6 +132,12 @@ final class GroupLogins {
                   before.mayUseChannel(HELLO) && !after.mayUseChannel(HELLO)
                       ? Optional.of("the supervisors could no longer use the channel " + HELLO)
                       : Optional.empty());
+    }
+
+    Optional<String> operatorsLoss(String password) {
+      return before.accepts(password) && !after.accepts(password)
+          ? Optional.of("your own user could no longer log in")
+          : loss("your own user", OF_OPERATOR);
     }
 
     Optional<String> loss(String who, List<String> commands) {

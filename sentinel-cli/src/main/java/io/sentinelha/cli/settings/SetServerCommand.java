@@ -10,6 +10,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -59,12 +61,22 @@ public final class SetServerCommand extends GroupChangeCommand {
     Plan plan = new Plan();
     Map<String, String> change = Map.of(name, SettingChecks.normalized(name, value));
     nodes.forEach(node -> SettingChecks.dataLoss(node, change).ifPresent(plan::destroys));
+    if (name.matches("(replica|slave)-priority") && Set.copyOf(oldValues.values()).size() > 1) {
+      plan.destroys("this replaces the nodes' different priorities, which choose the next master");
+    }
     String values =
-        SettingChecks.isSecret(name)
-            ? ""
-            : " to '%s' (now '%s' on the master)".formatted(value, oldValues.get(nodes.get(0)));
+        SettingChecks.isSecret(name) ? "" : " to '%s' (now %s)".formatted(value, list(oldValues));
     return plan.step("will set " + name + values + " in " + describe(nodes))
         .by(() -> apply(oldValues));
+  }
+
+  /** Shows every value that is overwritten, so that the operator can put it back. */
+  private static String list(Map<NodeState, String> values) {
+    boolean differ = Set.copyOf(values.values()).size() > 1;
+    return values.entrySet().stream()
+        .map(old -> "'" + old.getValue() + "'" + (differ ? " on " + old.getKey().address() : ""))
+        .distinct()
+        .collect(Collectors.joining(", "));
   }
 
   /** Asks by name, because CONFIG GET * omits hidden settings. */

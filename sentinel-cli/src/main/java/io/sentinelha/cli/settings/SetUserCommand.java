@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Stack;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IParameterConsumer;
@@ -21,7 +22,8 @@ import picocli.CommandLine.Parameters;
       "",
       "The rules add to the user's present ones, unless the first is 'reset'. A node saves them"
           + " to its aclfile, or else as a 'user' line. It refuses rules that would lock out"
-          + " the supervisors, the replicas or you."
+          + " the supervisors, the replicas or you, and asks before it deletes a password or turns a"
+          + " user off."
     },
     footer = {
       "  sentinel set-user mymaster reports on '~*' +@read --new-password-file reports.txt",
@@ -84,13 +86,32 @@ public final class SetUserCommand extends GroupChangeCommand {
       changes.put(node, change);
     }
     String verb = nodes.get(0).hasUser(user) ? "change" : "create";
-    Plan plan = new Plan();
     AclRules after = nodes.get(0).user(user).with(rules);
+    if (nodes.stream().noneMatch(node -> node.hasUser(user))
+        && rules.stream().noneMatch(rule -> rule.matches("(?i)on|off"))) {
+      refuse(
+          "there is no user '%s' in %s. Check the name; a new user needs the rule 'on' or 'off'"
+              .formatted(user, describe(nodes)));
+    }
+    Plan plan = new Plan();
+    changes.forEach((node, change) -> loginLoss(node.user(user), change).ifPresent(plan::destroys));
     if (after.isEnabled() && after.needsPassword() && after.hashes().isEmpty()) {
       plan.step("warning: the user will have no password. In a shell, quote '>PASSWORD'");
     }
     return plan.step("will %s the user '%s' in %s".formatted(verb, user, describe(nodes)))
         .by(() -> changes.forEach(this::apply));
+  }
+
+  /** Servers keep only hashes, so the operator may be unable to put a password back. */
+  private Optional<String> loginLoss(AclRules before, List<String> change) {
+    AclRules after = before.with(change);
+    if (before.isEnabled() && !after.acceptsLoginsOf(before)) {
+      return Optional.of("this locks out clients that log in as '" + user + "' now");
+    }
+    if (!after.hashes().containsAll(before.hashes())) {
+      return Optional.of("this deletes a password of '" + user + "'");
+    }
+    return Optional.empty();
   }
 
   private String hint() {
