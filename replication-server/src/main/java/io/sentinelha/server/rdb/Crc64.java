@@ -9,24 +9,24 @@ import static io.sentinelha.server.store.packed.LittleEndian.LONGS;
 public final class Crc64 {
 
   private static final long POLYNOMIAL = 0x95ac9329ac4bc9b5L;
-  private static final long[][] TABLES = tables();
+
+  /** Eight tables of 256 entries. One array saves a load and a bounds check for each byte. */
+  private static final long[] TABLES = tables();
 
   private Crc64() {}
 
-  private static long[][] tables() {
-    long[][] tables = new long[8][256];
+  private static long[] tables() {
+    long[] tables = new long[8 * 256];
     for (int i = 0; i < 256; i++) {
       long crc = i;
       for (int bit = 0; bit < 8; bit++) {
         crc = (crc & 1) == 0 ? crc >>> 1 : (crc >>> 1) ^ POLYNOMIAL;
       }
-      tables[0][i] = crc;
+      tables[i] = crc;
     }
-    for (int i = 0; i < 256; i++) {
-      for (int t = 1; t < 8; t++) {
-        long before = tables[t - 1][i];
-        tables[t][i] = (before >>> 8) ^ tables[0][(int) before & 0xff];
-      }
+    for (int i = 256; i < tables.length; i++) {
+      long before = tables[i - 256];
+      tables[i] = (before >>> 8) ^ tables[(int) before & 0xff];
     }
     return tables;
   }
@@ -38,14 +38,21 @@ public final class Crc64 {
     int end = from + length;
     for (; end - at >= 8; at += 8) {
       long word = crc ^ (long) LONGS.get(bytes, at);
-      crc = TABLES[7][(int) word & 0xff];
-      for (int t = 6; t >= 0; t--) {
-        word >>>= 8;
-        crc ^= TABLES[t][(int) word & 0xff];
-      }
+      int low = (int) word;
+      int high = (int) (word >>> 32);
+      // Written out, because commands run with the C1 compiler alone, which unrolls no loop.
+      crc =
+          TABLES[7 * 256 + (low & 0xff)]
+              ^ TABLES[6 * 256 + ((low >>> 8) & 0xff)]
+              ^ TABLES[5 * 256 + ((low >>> 16) & 0xff)]
+              ^ TABLES[4 * 256 + (low >>> 24)]
+              ^ TABLES[3 * 256 + (high & 0xff)]
+              ^ TABLES[2 * 256 + ((high >>> 8) & 0xff)]
+              ^ TABLES[256 + ((high >>> 16) & 0xff)]
+              ^ TABLES[high >>> 24];
     }
     for (; at < end; at++) {
-      crc = (crc >>> 8) ^ TABLES[0][(int) (crc ^ bytes[at]) & 0xff];
+      crc = (crc >>> 8) ^ TABLES[(int) (crc ^ bytes[at]) & 0xff];
     }
     return crc;
   }
