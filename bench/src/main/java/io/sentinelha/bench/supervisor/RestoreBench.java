@@ -10,6 +10,7 @@ import io.sentinelha.bench.support.Series;
 import io.sentinelha.bench.support.SummaryStatistics;
 import io.sentinelha.group.LocalGroup;
 import io.sentinelha.group.ProcessGroup;
+import io.sentinelha.group.ServerProcess;
 import io.sentinelha.resp.RequestEncoder;
 import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
@@ -18,8 +19,11 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -38,7 +42,12 @@ public final class RestoreBench implements Callable<Integer> {
   private static final int PATIENCE_MILLIS = 600_000;
   private static final int PIPELINE = 1_000;
 
-  private record Run(double seconds, double peakMib) {}
+  private static final String DUMP_ALL =
+      "local all = {} for i, key in ipairs(KEYS) do all[i] = redis.call('DUMP', key) end return all";
+
+  private record Usage(double cpuSeconds, double peakMib) {}
+
+  private record Run(double seconds, Usage command, double serverCpuSeconds) {}
 
   @Option(names = "--megabytes", converter = PositiveIntConverter.class, description = "Data size.")
   private int megabytes = 1_024;
@@ -70,6 +79,12 @@ public final class RestoreBench implements Callable<Integer> {
             List.of());
     try (ProcessGroup group = ProcessGroup.start(setup, folder);
         RespClient master = new RespClient(group.primary().port, PATIENCE_MILLIS)) {
+      // The values do not compress, and trying would double the time of the preparation.
+      for (ServerProcess server : group.servers()) {
+        try (RespClient client = group.serverAt(server.port)) {
+          client.call("CONFIG", "SET", "rdbcompression", "no");
+        }
+      }
       String port = Integer.toString(group.supervisors().get(0).port);
       long keys = ((long) megabytes << 20) / valueBytes;
       Path commands = folder.resolve("commands.resp");
@@ -85,11 +100,14 @@ public final class RestoreBench implements Callable<Integer> {
                   .redirectInput(commands.toFile()),
               new ProcessBuilder(sentinel, "restore", LocalGroup.NAME, "tenth.rdb", "-p", port));
       List<Series<Run>> all =
-          Rounds.alternate(rounds, contenders, (command, round) -> load(command, master, folder));
+          Rounds.alternate(
+              rounds, contenders, (command, round) -> load(command, group, master, folder));
       Report.heading("medians, " + megabytes + " MB", "redis-cli");
       Report.compare("seconds", all.get(0), all.get(1), Run::seconds);
+      Report.compare("CPU of the command, s", all.get(0), all.get(1), r -> r.command.cpuSeconds);
+      Report.compare("CPU of the servers, s", all.get(0), all.get(1), Run::serverCpuSeconds);
       Report.heading("medians", "a tenth");
-      Report.compare("peak resident, MiB", all.get(0), all.get(2), Run::peakMib);
+      Report.compare("peak resident, MiB", all.get(0), all.get(2), r -> r.command.peakMib);
     }
     return 0;
   }
@@ -100,17 +118,21 @@ public final class RestoreBench implements Callable<Integer> {
     byte[] noise = new byte[valueBytes * 3 / 4];
     try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(commands))) {
       for (long first = 0; first < keys; first += PIPELINE) {
-        long end = Math.min(keys, first + PIPELINE);
-        for (long key = first; key < end; key++) {
+        List<String> names = new ArrayList<>();
+        List<String> set = new ArrayList<>(List.of("MSET"));
+        for (long key = first; key < Math.min(keys, first + PIPELINE); key++) {
           random.nextBytes(noise);
-          master.send("SET", "key:" + key, Base64.getEncoder().encodeToString(noise));
-          master.send("DUMP", "key:" + key);
+          names.add("key:" + key);
+          set.addAll(List.of("key:" + key, Base64.getEncoder().encodeToString(noise)));
         }
-        for (long key = first; key < end; key++) {
-          master.receive(PATIENCE_MILLIS);
+        master.call(set.toArray(String[]::new));
+        List<String> dump = new ArrayList<>(List.of("EVAL", DUMP_ALL, "" + names.size()));
+        dump.addAll(names);
+        List<RespValue> payloads = RespClient.elements(master.call(dump.toArray(String[]::new)));
+        for (int i = 0; i < names.size(); i++) {
           RequestEncoder command = new RequestEncoder().array(5);
-          List.of("RESTORE", "key:" + key, "0").forEach(a -> command.bulk(a.getBytes(US_ASCII)));
-          command.bulk(((RespValue.Bulk) master.receive(PATIENCE_MILLIS)).bytes().toArray());
+          List.of("RESTORE", names.get(i), "0").forEach(a -> command.bulk(a.getBytes(US_ASCII)));
+          command.bulk(((RespValue.Bulk) payloads.get(i)).bytes().toArray());
           command.bulk("REPLACE".getBytes(US_ASCII));
           out.write(command.array(), 0, command.length());
         }
@@ -119,15 +141,31 @@ public final class RestoreBench implements Callable<Integer> {
     awaitReplicas(master);
   }
 
-  private static Run load(ProcessBuilder command, RespClient master, Path folder)
+  private static Run load(
+      ProcessBuilder command, ProcessGroup group, RespClient master, Path folder)
       throws IOException, InterruptedException {
     System.err.println(String.join(" ", command.command()));
     master.call("FLUSHALL");
     awaitReplicas(master);
+    double cpuBefore = serverCpuSeconds(group);
     long began = System.nanoTime();
-    double peakMib = run(command, folder);
+    Usage usage = run(command, folder);
     awaitReplicas(master);
-    return new Run(SummaryStatistics.millis(began, System.nanoTime()) / 1_000, peakMib);
+    double seconds = SummaryStatistics.millis(began, System.nanoTime()) / 1_000;
+    return new Run(seconds, usage, serverCpuSeconds(group) - cpuBefore);
+  }
+
+  private static double serverCpuSeconds(ProcessGroup group) throws IOException {
+    double seconds = 0;
+    for (ServerProcess server : group.servers()) {
+      try (RespClient client = new RespClient(server.port, PATIENCE_MILLIS)) {
+        Map<String, String> info = RespClient.info(client.call("INFO", "cpu"));
+        for (String field : List.of("used_cpu_user", "used_cpu_sys")) {
+          seconds += Double.parseDouble(info.getOrDefault(field, "0"));
+        }
+      }
+    }
+    return seconds;
   }
 
   /** WAIT covers only what precedes a write of its own connection. */
@@ -136,21 +174,23 @@ public final class RestoreBench implements Callable<Integer> {
     master.call("WAIT", "2", "0");
   }
 
-  /** Returns the peak of the resident memory, in MiB. */
-  private static double run(ProcessBuilder command, Path folder)
+  /** The usage is that of the last sample before the process ends. */
+  private static Usage run(ProcessBuilder command, Path folder)
       throws IOException, InterruptedException {
     Path log = folder.resolve("command.log");
     command.environment().put("SENTINEL_JAVA_OPTS", "-Xmx256m");
     command.directory(folder.toFile()).redirectErrorStream(true).redirectOutput(log.toFile());
     Process process = command.start();
     long peakKib = 0;
-    while (!process.waitFor(100, TimeUnit.MILLISECONDS)) {
+    Duration cpu = Duration.ZERO;
+    while (!process.waitFor(50, TimeUnit.MILLISECONDS)) {
+      cpu = process.info().totalCpuDuration().orElse(cpu);
       peakKib = Math.max(peakKib, peakKib(process));
     }
     if (process.exitValue() != 0) {
       throw new IOException(command.command() + " failed: " + Files.readString(log));
     }
-    return peakKib / 1024.0;
+    return new Usage(cpu.toMillis() / 1e3, peakKib / 1024.0);
   }
 
   private static long peakKib(Process process) {
