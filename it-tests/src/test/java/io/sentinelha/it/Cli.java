@@ -21,7 +21,14 @@ public final class Cli {
 
   /** Runs one command in a working directory. */
   public static Outcome run(Path directory, String... arguments) throws IOException {
-    List<String> command = new ArrayList<>(List.of(Product.launcher()));
+    return runWith(List.of(), directory, arguments);
+  }
+
+  /** The same under a wrapper, such as {@code env} or {@code ip netns exec}. */
+  public static Outcome runWith(List<String> wrapper, Path directory, String... arguments)
+      throws IOException {
+    List<String> command = new ArrayList<>(wrapper);
+    command.add(Product.launcher());
     command.addAll(List.of(arguments));
     try (ScratchDirectory scratch = ScratchDirectory.create()) {
       Path out = scratch.directory().resolve("stdout");

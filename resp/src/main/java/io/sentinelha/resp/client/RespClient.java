@@ -42,8 +42,13 @@ public final class RespClient implements AutoCloseable {
   }
 
   public RespClient(String host, int port, int connectMillis) throws IOException {
-    this(connect(host, port, connectMillis));
-    callMillis = Math.max(callMillis, connectMillis);
+    this(connect(host, port, connectMillis), connectMillis);
+  }
+
+  /** Takes over a connected socket, and waits at least this long for each reply. */
+  public RespClient(Socket socket, int millis) throws IOException {
+    this(socket);
+    callMillis = Math.max(callMillis, millis);
   }
 
   /** Takes over a connected socket, which may be encrypted. */

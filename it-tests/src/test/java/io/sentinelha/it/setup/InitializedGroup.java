@@ -1,0 +1,212 @@
+package io.sentinelha.it.setup;
+
+import static org.awaitility.Awaitility.await;
+
+import io.sentinelha.it.Cli;
+import io.sentinelha.it.NamespaceNetwork;
+import io.sentinelha.it.Waits;
+import io.sentinelha.it.setup.Machine.Service;
+import io.sentinelha.resp.RespValue;
+import io.sentinelha.resp.client.RespClient;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.CertificateFactory;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
+
+/**
+ * Three {@link Machine}s on which the unedited output of {@code sentinel init} is installed by its
+ * own script, and a workstation that has the profile. The group uses TLS and proxies.
+ */
+public final class InitializedGroup implements AutoCloseable {
+
+  public static final String NAME = "mymaster";
+  private static final int SIZE = 3;
+
+  private final NamespaceNetwork network = new NamespaceNetwork();
+  private final List<Machine> machines = new ArrayList<>();
+  private final List<String> onWorkstation = new ArrayList<>();
+  private final Path directory;
+
+  /** Namespaces outlive the JVM, so they must also be removed when the run is interrupted. */
+  private final Thread shutdownHook = new Thread(this::destroy);
+
+  private InitializedGroup(Path directory) {
+    this.directory = directory;
+  }
+
+  /** Runs {@code init} with these further options, and waits until the group has formed. */
+  public static InitializedGroup start(Path directory, String... options) throws IOException {
+    InitializedGroup group = new InitializedGroup(directory);
+    try {
+      group.initialize(options);
+      group.install();
+      group.awaitFormed();
+      return group;
+    } catch (IOException | RuntimeException e) {
+      group.close();
+      throw e;
+    }
+  }
+
+  private void initialize(String... options) throws IOException {
+    Runtime.getRuntime().addShutdownHook(shutdownHook);
+    network.open();
+    for (int i = 1; i <= SIZE; i++) {
+      machines.add(new Machine(network.addHost(), directory.resolve("machine-" + i)));
+    }
+    onWorkstation.addAll(List.of("ip", "netns", "exec", network.addHost().namespace()));
+    String hosts = machines.stream().map(Machine::address).collect(Collectors.joining(","));
+    List<String> init = new ArrayList<>(List.of("init", files().toString(), "--hosts", hosts));
+    init.addAll(List.of(options));
+    Cli.Outcome outcome = sentinel(init.toArray(String[]::new));
+    if (outcome.status() != 0) {
+      throw new IOException("init failed: " + outcome);
+    }
+    onWorkstation.addAll(List.of("env", "SENTINEL_PROFILE=" + files().resolve("profile")));
+  }
+
+  private void install() throws IOException {
+    for (Machine machine : machines) {
+      Path own = files().resolve(machine.address());
+      if (Files.exists(own.resolve("redis.conf"))) {
+        machine.startFreshRedis();
+      }
+      machine.run("sh", own.resolve("install.sh").toString());
+    }
+    for (Service service : Service.values()) {
+      List<Machine> started = new ArrayList<>();
+      for (Machine machine : machines) {
+        if (machine.isRequested(service)) {
+          machine.start(service);
+          started.add(machine);
+        }
+      }
+      started.forEach(machine -> machine.awaitListening(service));
+    }
+  }
+
+  /** Waits until all supervisors and proxies know the whole group, and it could lose a server. */
+  public void awaitFormed() throws IOException {
+    for (Machine machine : machines) {
+      try (RespClient supervisor = connect(machine, Service.SUPERVISOR, "admin")) {
+        await(machine.address() + " knows the group")
+            .pollInSameThread()
+            .pollInterval(Duration.ofMillis(250))
+            .atMost(Duration.ofMillis(Waits.WAIT_MILLIS))
+            .until(() -> knowsGroup(supervisor));
+      }
+    }
+    Cli.Outcome outcome = sentinel("wait", NAME, "--timeout", "60s");
+    if (outcome.status() != 0) {
+      throw new IOException("the group did not form: " + outcome);
+    }
+  }
+
+  private static boolean knowsGroup(RespClient supervisor) throws IOException {
+    List<Map<String, String>> replicas = entries(supervisor.call("SENTINEL", "REPLICAS", NAME));
+    List<Map<String, String>> peers = entries(supervisor.call("SENTINEL", "SENTINELS", NAME));
+    return replicas.stream().filter(InitializedGroup::isReplicating).count() == SIZE - 1
+        && peers.stream().filter(peer -> "sentinel".equals(peer.get("flags"))).count() == SIZE - 1
+        && RespClient.elements(supervisor.call("SENTINEL", "PROXY", "LIST", NAME)).size() == SIZE;
+  }
+
+  private static boolean isReplicating(Map<String, String> replica) {
+    return "slave".equals(replica.get("flags")) && "ok".equals(replica.get("master-link-status"));
+  }
+
+  private static List<Map<String, String>> entries(RespValue reply) {
+    return RespClient.elements(reply).stream().map(RespClient::toMap).toList();
+  }
+
+  /** The directory that {@code init} wrote. */
+  public Path files() {
+    return directory.resolve("group");
+  }
+
+  public List<Machine> machines() {
+    return List.copyOf(machines);
+  }
+
+  /** The master's machine, according to the first supervisor. */
+  public Machine master() throws IOException {
+    try (RespClient supervisor = connect(machines.get(0), Service.SUPERVISOR, "admin")) {
+      String address = RespClient.toMap(supervisor.call("SENTINEL", "MASTER", NAME)).get("ip");
+      return machines.stream().filter(m -> m.address().equals(address)).findAny().orElseThrow();
+    }
+  }
+
+  /** Runs a command on the workstation, with the profile, in the directory given to start. */
+  public Cli.Outcome sentinel(String... arguments) throws IOException {
+    return Cli.runWith(onWorkstation, directory, arguments);
+  }
+
+  /** Logs in over TLS, with the password that is now in the user's file in {@code secrets}. */
+  public RespClient connect(Machine machine, Service service, String user) throws IOException {
+    String password = Files.readString(files().resolve("secrets").resolve(user)).strip();
+    return connect(machine, service, user, password);
+  }
+
+  /** Logs in over TLS, or throws with the reply to AUTH. */
+  public RespClient connect(Machine machine, Service service, String user, String password)
+      throws IOException {
+    SSLContext tls = trustingTheAuthority();
+    Socket plain = machine.connect(service);
+    RespClient client =
+        new RespClient(
+            tls.getSocketFactory().createSocket(plain, machine.address(), plain.getPort(), true),
+            Waits.WAIT_MILLIS);
+    try {
+      String reply = RespClient.text(client.call("AUTH", user, password));
+      if (!reply.equals("OK")) {
+        throw new IOException(machine.address() + " refuses " + user + ": " + reply);
+      }
+      return client;
+    } catch (IOException e) {
+      client.close();
+      throw e;
+    }
+  }
+
+  private SSLContext trustingTheAuthority() throws IOException {
+    try (InputStream file = Files.newInputStream(files().resolve("ca.crt"))) {
+      KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
+      store.load(null, null);
+      store.setCertificateEntry(
+          "ca", CertificateFactory.getInstance("X.509").generateCertificate(file));
+      TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
+      trust.init(store);
+      SSLContext context = SSLContext.getInstance("TLS");
+      context.init(null, trust.getTrustManagers(), null);
+      return context;
+    } catch (GeneralSecurityException e) {
+      throw new IOException("cannot use the authority of " + files(), e);
+    }
+  }
+
+  @Override
+  public void close() {
+    destroy();
+    Runtime.getRuntime().removeShutdownHook(shutdownHook);
+  }
+
+  private synchronized void destroy() {
+    machines.forEach(Machine::close);
+    try {
+      network.remove();
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot remove the network namespaces", e);
+    }
+  }
+}
