@@ -2,8 +2,12 @@ package io.sentinelha.core.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.EngineReply;
+import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.PrimarySettings;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,6 +59,40 @@ final class SlowDisksTest {
 
   private static boolean isCandidate(SimulatedSupervisor supervisor) {
     return supervisor.master(SimulationRun.MASTER).isFailingOver();
+  }
+
+  @Test
+  void votersDoNotInterruptAViewChangeThatFollowsALongDrain() {
+    PrimarySettings settings = LosslessGroup.SETTINGS.withDownAfterMillis(10_000);
+    LosslessGroup group = new LosslessGroup(SimulationRun.of(7, 3, 2, settings)).start();
+    SimulationRun world = group.world;
+    SimulatedDataServer target = group.server(2);
+    target.pause();
+    group.writes.writeUntilAcknowledged(group.server(1));
+    world
+        .supervisor(1)
+        .onNotice(
+            (who, notice) -> {
+              if (notice.event().equals("+selected-slave")) {
+                target.pause();
+              }
+            });
+    List<EngineReply> replies = new ArrayList<>();
+    Optional<Endpoint> to = Optional.of(target.address);
+
+    world
+        .supervisor(1)
+        .ask(id -> new Event.Switchover(id, SimulationRun.MASTER, to, 10_000), replies::add);
+    world.run(2_000);
+    target.resume();
+    group.awaitEvent("+selected-slave");
+    world.supervisors().forEach(s -> s.feed(new Event.Refresh(SimulationRun.MASTER, 0)));
+    world.run(1_000);
+    target.resume();
+
+    group.awaitMaster(target, 5_000);
+    assertThat(group.events()).doesNotContain("+affirm-master");
+    assertThat(replies).containsExactly(EngineReply.OK);
   }
 
   @Test

@@ -18,8 +18,8 @@ import java.util.Optional;
 /**
  * Keeps a lossless group writable between failovers: starts a view change when the master leads no
  * term, reattaches servers, and adds replicas to the replica set. The servers reject stale
- * commands, so the delays here only avoid duplicate work. The grace period must outlast the time
- * from a leader's promises to its LEAD, or a second election interrupts that leader.
+ * commands, so the delays here only avoid duplicate work. A voter leaves its leader time to get
+ * from the promises to LEAD, because a second election would interrupt it.
  */
 public record LosslessMaintenance(EngineContext ctx, MonitoredMaster master) {
 
@@ -88,6 +88,9 @@ public record LosslessMaintenance(EngineContext ctx, MonitoredMaster master) {
 
   private void reelect(List<DataNode> reachable) {
     DataNode current = master.node();
+    if (ServerViews.promised(current).epoch() == master.votes.epoch().value()) {
+      master.electionTimer.masterPromised(master.votes.epoch().value(), ctx.now);
+    }
     long voters =
         1 + master.peerStates().stream().filter(p -> !p.isDown() && p.peer.link.isOpen()).count();
     boolean mayBeReplaced =

@@ -28,6 +28,7 @@ public final class ElectionTimer {
 
   private Optional<String> votedFor = Optional.empty();
   private long votedAt = EngineTime.NEVER;
+  private long promisedEpoch;
 
   /**
    * Whether to start an election now.
@@ -79,6 +80,14 @@ public final class ElectionTimer {
     votedFor = Optional.of(leader);
     votedAt = now;
     plannedAt = EngineTime.NEVER;
+  }
+
+  /** The leader's time begins again with its view change, which a switchover's drain precedes. */
+  public void masterPromised(long epoch, long now) {
+    if (epoch > promisedEpoch) {
+      promisedEpoch = epoch;
+      votedAt = now;
+    }
   }
 
   /**
