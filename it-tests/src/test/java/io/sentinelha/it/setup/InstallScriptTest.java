@@ -1,0 +1,139 @@
+package io.sentinelha.it.setup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+
+import io.sentinelha.it.CheckedCommand;
+import io.sentinelha.it.Cli;
+import io.sentinelha.it.NamespaceNetwork;
+import io.sentinelha.it.setup.Machine.Service;
+import io.sentinelha.testkit.SharesCores;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The script from {@code init} must find every obstacle before it changes the machine. */
+@SharesCores
+final class InstallScriptTest {
+
+  private static final NamespaceNetwork NETWORK = new NamespaceNetwork();
+
+  @TempDir private static Path groups;
+  private static NamespaceNetwork.Host host;
+
+  private Machine machine;
+
+  @BeforeAll
+  static void writeGroups() throws IOException {
+    for (String server : new String[] {"redis", "bundled"}) {
+      String line = "init %s --server %1$s --hosts master,replica,third --no-tls".formatted(server);
+      assertThat(Cli.run(groups, line.split(" ")).status()).isZero();
+    }
+    NETWORK.open();
+    host = NETWORK.addHost();
+  }
+
+  @AfterAll
+  static void removeNetwork() throws IOException {
+    NETWORK.remove();
+  }
+
+  @BeforeEach
+  void boot(@TempDir Path directory) throws IOException {
+    machine = new Machine(host, directory);
+  }
+
+  @AfterEach
+  void halt() {
+    machine.close();
+  }
+
+  private String install(String directory) throws IOException {
+    return machine.run("sh", groups.resolve(directory).resolve("install.sh").toString());
+  }
+
+  private String configuration() throws IOException {
+    return machine.run("grep", "-r", "", "/etc/redis", "/etc/sentinel-ha");
+  }
+
+  private void assertRefused(String directory, String message) throws IOException {
+    String before = configuration();
+
+    assertThatIOException().isThrownBy(() -> install(directory)).withMessageContaining(message);
+
+    assertThat(configuration()).isEqualTo(before);
+    assertThat(Service.values()).noneMatch(machine::isRequested);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "redis/master, is-active, redis-sentinel",
+    "redis/master, is-enabled, valkey-server",
+    "bundled/master, is-enabled, redis-server"
+  })
+  void aUnitThatNeedsTheSamePortIsRefused(String directory, String query, String unit)
+      throws IOException {
+    machine.markUnit(query, unit);
+
+    assertRefused(directory, "systemctl disable --now " + unit);
+  }
+
+  /** It is also the default port of redis_exporter. */
+  @Test
+  void aMetricsPortThatIsInUseIsRefused() throws IOException {
+    machine.startFreshRedis();
+    machine.run("redis-cli", "config", "set", "port", "9121");
+
+    assertRefused("redis/master", "needs port 9121, which is in use");
+  }
+
+  @Test
+  void aRedisThatWouldRejectTheUsersIsRefused() throws IOException {
+    machine.addProgram("redis-server", "echo Redis server v=6.0.16 sha=00000000:0");
+
+    assertRefused("redis/master", "version 6.0.16");
+  }
+
+  @Test
+  void aServerThatIsInAGroupAlreadyIsRefused() throws IOException {
+    machine.startFreshRedis();
+    machine.run("redis-cli", "replicaof", "127.0.0.1", "6380");
+
+    assertRefused("redis/master", "already has a master or replicas");
+  }
+
+  @Test
+  void keysAreAcceptedOnlyOnAMasterThatKeepsThemThroughItsRestart() throws IOException {
+    machine.startFreshRedis();
+    machine.run("redis-cli", "set", "key", "value");
+    machine.run("redis-cli", "config", "set", "save", "");
+    assertRefused("redis/replica", "would lose as a replica");
+    assertRefused("redis/master", "saves no data");
+
+    machine.run("redis-cli", "config", "set", "save", "3600 1");
+
+    assertThat(install("redis/master")).contains("Installed.");
+  }
+
+  @Test
+  void aPurgeRemovesTheSecretsAndAllowsANewInstallation() throws IOException {
+    install("bundled/master");
+    assertThat(install("bundled/master")).contains("Already installed");
+
+    // dpkg removes the files that the package has brought.
+    machine.run("sh", "-c", "cd /etc/sentinel-ha && rm sentinel.conf proxy.conf server.conf");
+    // This machine's state directory is a mount point, and /var/log is not its own.
+    machine.addProgram("rm", "case $* in */var/l*/sentinel-ha*) ;; *) exec /bin/rm \"$@\" ;; esac");
+    machine.run("sh", CheckedCommand.ROOT.resolve("deploy/debian/postrm").toString(), "purge");
+
+    assertThat(machine.run("ls", "-A", "/etc/sentinel-ha")).isEmpty();
+    assertThat(install("bundled/master")).contains("Installed.");
+  }
+}
