@@ -45,6 +45,10 @@ final class ConfigConversion {
           "unixsocketgroup");
 
   private static final String ACL_FILE = "aclfile";
+  private static final String GUARD_REMAINS =
+      "the write guard of '%s' stays set, so its master refuses writes while it has no replica."
+          + " To remove it after the last machine, run CONFIG SET min-replicas-to-write 0 and"
+          + " CONFIG REWRITE on each data node";
 
   private final SentinelService target;
   private final ServiceUser user;
@@ -75,7 +79,11 @@ final class ConfigConversion {
     if (!dialect.omitted().isEmpty()) {
       notes.add("omitted what Redis Sentinel rejects: " + String.join(", ", dialect.omitted()));
     }
-    if (!target.isRedis()) {
+    if (target.isRedis()) {
+      source.config().state().primaries().stream()
+          .filter(master -> master.settings().enforcedGuard().isOn())
+          .forEach(master -> notes.add(GUARD_REMAINS.formatted(master.name())));
+    } else {
       notes.add("the log is in the journal: journalctl -u " + target.unit());
       source
           .config()

@@ -191,6 +191,7 @@ final class MigrationTest {
     assertThat(ask("SENTINEL", "MONITOR", "m", "127.0.0.1", "" + ports.get(1), "1"))
         .isEqualTo("OK");
     assertThat(ask("SENTINEL", "SET", "m", "failover-cooldown", "5")).isEqualTo("OK");
+    assertThat(ask("SENTINEL", "SET", "m", "write-safety", "guarded")).isEqualTo("OK");
     assertThat(ask("ACL", "SETUSER", "proxy", "on", ">p", "+sentinel|proxy", "+ping"))
         .isEqualTo("OK");
     Await.until(
@@ -199,9 +200,9 @@ final class MigrationTest {
         () -> new LocalSentinel(packaged.read().config(), Credentials.NONE).fault().isEmpty());
 
     assertThat(migrate(packaged, redis, false))
-        .singleElement()
-        .asString()
-        .contains("+sentinel|proxy, failover-cooldown");
+        .satisfiesExactly(
+            note -> assertThat(note).contains("+sentinel|proxy", "failover-cooldown"),
+            note -> assertThat(note).contains("the write guard of 'm' stays set"));
     assertOnly(REDIS);
     assertThat(ask("SENTINEL", "MYID")).isEqualTo(ID);
     assertThat(redis.file())
