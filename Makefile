@@ -3,7 +3,7 @@
 .PHONY: help build fmt lint check test test-all soak it run sim explore mutations demo diff bench-failover bench-server \
 	bench-switchover bench-restarts bench-proxy bench-save bench-replication bench-full-sync fuzz damage kills group-kills \
 	sync-faults check-protocol dist chaos memory-stress docs clean
-.PHONY: history-check kube-check upgrade-check combined-check server-upgrade-check compare
+.PHONY: history-check kube-check systemd-check upgrade-check combined-check server-upgrade-check compare
 
 MVN ?= mvn -B
 ROUNDS ?= 10
@@ -57,6 +57,9 @@ explore: ## simulate random seeds, then compare random commands with redis-serve
 
 kube-check: ## run the Helm chart through drains and failures on a local Kubernetes cluster; needs root
 	bin/kube-check
+
+systemd-check: ## migrate, go back and set up groups with the Debian package under systemd; needs root; ARGS
+	bin/systemd-check $(ARGS)
 
 mutations: ## insert deliberate bugs and show how many seeds it takes to detect each
 	bin/sim --mutations
