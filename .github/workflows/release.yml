@@ -1,0 +1,78 @@
+name: Release
+
+on:
+  push:
+    tags: ['v[0-9]+.[0-9]+.[0-9]+']
+
+permissions:
+  contents: read
+
+jobs:
+  # The packages bundle a JVM and its class data archives, so each architecture builds its own.
+  packages:
+    strategy:
+      matrix:
+        os: [ubuntu-24.04, ubuntu-24.04-arm]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 30
+    permissions:
+      contents: read
+      packages: write
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
+        with:
+          distribution: temurin
+          java-version: 25
+      - run: bin/release check "$GITHUB_REF_NAME"
+      - run: bin/release packages
+      - run: echo "$TOKEN" | docker login ghcr.io --username "$GITHUB_ACTOR" --password-stdin
+        env:
+          TOKEN: ${{ github.token }}
+      - run: bin/release push-image
+      - uses: actions/upload-artifact@v7
+        with:
+          name: packages-${{ matrix.os }}
+          path: target/dist
+
+  publish:
+    needs: packages
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    permissions:
+      contents: write
+      packages: write
+      id-token: write
+      attestations: write
+    env:
+      GH_TOKEN: ${{ github.token }}
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
+        with:
+          distribution: temurin
+          java-version: 25
+      - uses: actions/download-artifact@v8
+        with:
+          path: target/dist
+          merge-multiple: true
+      - run: bin/release chart
+      - run: bin/release sbom
+      - run: bin/release checksums
+      - run: |
+          for program in docker 'helm registry'; do
+            echo "$GH_TOKEN" | $program login ghcr.io --username "$GITHUB_ACTOR" --password-stdin
+          done
+      - id: image
+        run: |
+          digest=$(bin/release push-index)
+          printf 'name=ghcr.io/%s\ndigest=%s\n' "${GITHUB_REPOSITORY,,}" "$digest" >>"$GITHUB_OUTPUT"
+      - uses: actions/attest-build-provenance@v4
+        with:
+          subject-checksums: target/dist/SHA256SUMS
+      - uses: actions/attest-build-provenance@v4
+        with:
+          subject-name: ${{ steps.image.outputs.name }}
+          subject-digest: ${{ steps.image.outputs.digest }}
+      - run: bin/release push-chart
+      - run: bin/release push-files
