@@ -17,6 +17,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "{{ $labels.master_name }} is down and was not failed over. Run: sentinel status"
+          runbook_url: "file:///opt/sentinel-ha/docs/when-something-breaks.md#no-failover-happens"
       - alert: SentinelNoQuorum
         expr: >-
           max by (job, master_name) (redis_sentinel_master_ckquorum_status) == 0
@@ -25,18 +26,21 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "Too few supervisors to fail {{ $labels.master_name }} over. Run: sentinel status"
+          runbook_url: "file:///opt/sentinel-ha/docs/when-something-breaks.md#no-failover-happens"
       - alert: SentinelNoPromotableReplica
         expr: max by (job, master_name) (sentinelha_promotable_replicas) == 0
         for: 1m
         labels: { severity: critical }
         annotations:
           summary: "No replica could replace {{ $labels.master_name }}. Run: sentinel what-if"
+          runbook_url: "file:///opt/sentinel-ha/docs/when-something-breaks.md#no-failover-happens"
       - alert: SentinelSupervisorsDisagree
         expr: master:sentinelha_addresses:count > 1
         for: 5m
         labels: { severity: critical }
         annotations:
           summary: "Supervisors report different masters for {{ $labels.master_name }}. Check the network between them."
+          runbook_url: "file:///opt/sentinel-ha/docs/when-something-breaks.md#there-are-two-masters"
       # Older supervisors export only the guard's gauge.
       - alert: SentinelWritesRefused
         expr: >-
@@ -47,6 +51,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "{{ $labels.master_name }} rejects writes. Run: sentinel status"
+          runbook_url: "file:///opt/sentinel-ha/docs/when-something-breaks.md#clients-get-noreplicas"
       - alert: SentinelSecondMaster
         expr: >-
           group by (job, master_name) (
@@ -55,6 +60,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "Another server takes writes besides the master of {{ $labels.master_name }}. Run: sentinel status"
+          runbook_url: "file:///opt/sentinel-ha/docs/when-something-breaks.md#there-are-two-masters"
       # Any obstacle for which no rule above is pending or firing. A pause is not a critical finding.
       - alert: SentinelFailoverImpossible
         expr: >-
@@ -65,7 +71,9 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "A failover of {{ $labels.master_name }} would not work. Run: sentinel status"
-      # The rules above need a supervisor's metrics. The range covers targets that service discovery dropped.
+          runbook_url: "file:///opt/sentinel-ha/docs/when-something-breaks.md#no-failover-happens"
+      # The rules above need a supervisor's metrics. The range covers targets that service discovery dropped,
+      # so a job that was renamed alerts for an hour.
       - alert: SentinelAllSupervisorsDown
         expr: >-
           group by (job) (up{job=~".*sentinel.*",job!~".*-proxy"} or max_over_time(sentinelha_current_epoch[1h]))
@@ -74,11 +82,13 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "No supervisor of {{ $labels.job }} can be scraped. If all are down, no master is failed over."
+          runbook_url: "file:///opt/sentinel-ha/docs/when-something-breaks.md#a-supervisor-is-down"
       - alert: SentinelFailover
         expr: time() - max by (job, master_name) (sentinelha_last_switch_timestamp_seconds{trigger="automatic"}) < 300
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.master_name }} was failed over. Run: sentinel explain"
+          runbook_url: "file:///opt/sentinel-ha/docs/when-something-breaks.md#the-master-died"
       # Alert only on a new loss, because the gauge keeps its value until the next failover.
       - alert: SentinelWritesLost
         expr: >-
@@ -88,36 +98,42 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.master_name }} lost {{ $value }} bytes of writes. Run: sentinel explain"
+          runbook_url: "file:///opt/sentinel-ha/docs/when-something-breaks.md#the-master-died"
       - alert: SentinelReplicaDown
         expr: min by (job, master_name) (redis_sentinel_master_slaves - redis_sentinel_master_ok_slaves) > 0
         for: 5m
         labels: { severity: warning }
         annotations:
           summary: "A replica of {{ $labels.master_name }} is down. Run: sentinel status"
+          runbook_url: "file:///opt/sentinel-ha/docs/when-something-breaks.md#the-group-is-degraded"
       - alert: SentinelReplicaLagging
         expr: replica:sentinelha_lag_bytes:min > 64 * 1024 * 1024
         for: 5m
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.replica }} is more than 64 MiB behind {{ $labels.master_name }}."
+          runbook_url: "file:///opt/sentinel-ha/docs/when-something-breaks.md#the-group-is-degraded"
       - alert: SentinelFailoversPaused
         expr: max by (job, master_name) (sentinelha_failover_paused) == 1
         for: 1h
         labels: { severity: warning }
         annotations:
           summary: "Failovers of {{ $labels.master_name }} have been paused for an hour. Run: sentinel resume"
+          runbook_url: "file:///opt/sentinel-ha/docs/when-something-breaks.md#no-failover-happens"
       - alert: SentinelSupervisorDown
         expr: up{job=~".*sentinel.*",job!~".*-proxy"} == 0
         for: 2m
         labels: { severity: warning }
         annotations:
           summary: "Supervisor {{ $labels.instance }} cannot be scraped."
+          runbook_url: "file:///opt/sentinel-ha/docs/when-something-breaks.md#a-supervisor-is-down"
       - alert: SentinelCannotVote
         expr: sentinelha_state_unsaved + redis_sentinel_tilt > 0
         for: 1m
         labels: { severity: warning }
         annotations:
           summary: "Supervisor {{ $labels.instance }} cannot save its state, or is in tilt. Run: sentinel doctor"
+          runbook_url: "file:///opt/sentinel-ha/docs/when-something-breaks.md#the-group-is-degraded"
       # The severity is that of the finding.
       - alert: SentinelSupervisorProblem
         expr: >-
@@ -127,12 +143,14 @@ groups:
         for: 5m
         annotations:
           summary: "{{ $value }} of the supervisors report {{ $labels.code }}. Run: sentinel status"
+          runbook_url: "file:///opt/sentinel-ha/docs/when-something-breaks.md#the-group-is-degraded"
       - alert: SentinelNodesDiffer
         expr: group by (job, master_name) (sentinelha_master_findings{code=~"setting-drift|acl-users"})
         for: 15m
         labels: { severity: warning }
         annotations:
           summary: "A failover of {{ $labels.master_name }} would change settings or users. Run: sentinel status"
+          runbook_url: "file:///opt/sentinel-ha/docs/when-something-breaks.md#the-group-is-degraded"
       # Any other finding, even if only one supervisor has it.
       - alert: SentinelDegraded
         expr: >-
@@ -146,3 +164,4 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The group of {{ $labels.master_name }} is degraded. Run: sentinel status"
+          runbook_url: "file:///opt/sentinel-ha/docs/when-something-breaks.md#the-group-is-degraded"

@@ -19,6 +19,8 @@ final class ManualLinksTest {
 
   private static final Path ROOT = Path.of("..");
   private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^ *```.*?^ *```");
+  private static final Pattern RUNBOOK_LINK =
+      Pattern.compile("runbook_url: .*/docs/when-something-breaks\\.md#([\\w-]+)");
   private static final Pattern RELATIVE_LINK =
       Pattern.compile("]\\((?![a-z]+:)([^)#]*)(?:#([^)]*))?\\)");
 
@@ -37,6 +39,21 @@ final class ManualLinksTest {
 
     assertThat(pages).contains(ROOT.resolve("docs/concepts.md"));
     assertThat(broken).isEmpty();
+  }
+
+  @Test
+  void everyAlertLinksToAnEntryOfTheManual() throws IOException {
+    String rules = Files.readString(ROOT.resolve("deploy/rules.yml"));
+    List<String> entries = anchors(ROOT.resolve("docs/when-something-breaks.md"));
+
+    assertThat(Stream.of(rules.split("- alert: ")).skip(1))
+        .isNotEmpty()
+        .allSatisfy(
+            alert -> {
+              Matcher link = RUNBOOK_LINK.matcher(alert);
+              assertThat(link.find()).isTrue();
+              assertThat(entries).contains(link.group(1));
+            });
   }
 
   @Test
