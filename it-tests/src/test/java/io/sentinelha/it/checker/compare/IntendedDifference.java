@@ -1,8 +1,8 @@
 package io.sentinelha.it.checker.compare;
 
 /**
- * The only ways in which a run may differ from redis-sentinel's for the worse. The manual has one
- * more, for supervisors that cannot save their state, which no scenario draws.
+ * The only ways in which a run may differ from redis-sentinel's for the worse. The manual has two
+ * more, for supervisors that cannot save their state and for a former master that answers MISCONF.
  */
 enum IntendedDifference {
   /**
