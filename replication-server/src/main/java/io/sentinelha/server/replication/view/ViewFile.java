@@ -24,7 +24,26 @@ import java.util.regex.Pattern;
 
 /**
  * The content of {@code replication.view}, which stores this server's state in the lossless
- * failover protocol.
+ * failover protocol. Format 2 has these lines, with {@code -} for a missing view:
+ *
+ * <pre>
+ * format 2
+ * id 5f0c2a91d7e3
+ * promised 12.4071
+ * view 88/12.4071.0;1,5f0c2a91d7e3@10.0.0.1:6379,9b1e44c0a2f8@10.0.0.2:6379
+ * rank 88/12.4071.5120
+ * witness yes
+ * durability process:0b6f5c1e-8a34-4d7b-9c02-71e5d3a9f648
+ * sync-reads no
+ * history 3c48d32d3cb9e2787b064eb72762036381ad8f2f 5003 88/9.2286.5003 fixed
+ * history 3c48d32d3cb9e2787b064eb72762036381ad8f2f 5003 88/12.4071.5003 grows
+ * end
+ * </pre>
+ *
+ * <p>Each {@code history} line gives the rank of data with that replication ID and at least that
+ * offset; {@code grows} means that the rank follows the offset. The last 64 are kept. A data file
+ * that matches none has no rank. If the loaded data have less than {@code rank}, the server is no
+ * witness. {@code process:} is followed by the kernel's boot ID.
  *
  * @param durability what the data files survive, as {@link Persistence#durability} named it while
  *     the server acknowledged writes

@@ -20,7 +20,8 @@ import java.util.Optional;
 
 /**
  * The candidate's side of a leader election: counts the votes. The candidate's own vote is saved
- * before any peer is asked.
+ * before any peer is asked. Overlapping the two would save one sync, but a candidate whose disk has
+ * failed would then collect votes, and its voters would wait failover-timeout for it.
  */
 public record LeaderElection(EngineContext ctx, MonitoredMaster master) {
 
