@@ -164,7 +164,8 @@ public final class CheckerCommand {
     return check(title, spec, schedule, recoveryLimit) ? 0 : 1;
   }
 
-  @Command(description = "Upgrade a lossless group one process at a time, under writes.")
+  @Command(
+      description = "Upgrade a lossless group under writes, then rebuild its master's machine.")
   int upgrade(
       @Option(names = "--old", required = true, description = "The bin/sentinel to upgrade from.")
           Path old,
@@ -180,20 +181,33 @@ public final class CheckerCommand {
               defaultValue = "0,3",
               description =
                   "One run per number: kill the master after that many upgrades; 0 for no kill.")
-          List<Integer> kills)
+          List<Integer> kills,
+      @Option(names = "--down-after", defaultValue = "1000", description = "In milliseconds.")
+          int downAfter)
       throws IOException, InterruptedException {
     requireUsage(
         kills.stream().allMatch(step -> step >= 0 && step < RollingUpgrade.STEPS),
         "--kill-after must be from 0 to " + (RollingUpgrade.STEPS - 1));
-    GroupSpec spec = new GroupSpec(release(old), ConsistencyLevel.LOSSLESS);
+    requireUsage(downAfter > 0, "--down-after must be positive");
+    GroupSpec spec =
+        new GroupSpec(
+            release(old),
+            ConsistencyLevel.LOSSLESS,
+            Duration.ofMillis(downAfter),
+            Duration.ofMillis(downAfter).multipliedBy(10),
+            Deployment.PLAIN);
     Implementation target = release(launcher);
     int failed = 0;
     for (UpgradeOrder order : orders) {
       for (int killAfter : kills) {
         String title =
             optionValue(order) + (killAfter == 0 ? "" : ", master killed after step " + killAfter);
-        if (!check(
-            title, spec, new RollingUpgrade(target, order, killAfter), CheckerRun.STUCK_TIMEOUT)) {
+        FaultSchedule schedule =
+            run -> {
+              new RollingUpgrade(target, order, killAfter).execute(run);
+              RebuiltMachine.execute(run);
+            };
+        if (!check(title, spec, schedule, CheckerRun.STUCK_TIMEOUT)) {
           failed++;
         }
       }

@@ -187,11 +187,12 @@ final class GroupProcess {
     host = other;
   }
 
-  /** Deletes the data directory of a stopped server, except for its configuration and logs. */
+  /** Deletes the files of a stopped process, except for its configuration and log. */
   void eraseDisk() throws IOException {
+    List<Path> kept = List.of(directory, conf(), directory.resolve(name + ".out"));
     try (Stream<Path> files = Files.walk(directory)) {
       for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        if (!file.getFileName().toString().startsWith(name)) {
+        if (!kept.contains(file)) {
           Files.delete(file);
         }
       }

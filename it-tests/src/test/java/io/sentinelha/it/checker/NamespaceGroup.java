@@ -70,26 +70,15 @@ final class NamespaceGroup implements AutoCloseable {
       servers.add(new GroupProcess(network, network.addHost(), Kind.SERVER, i, directory, spec));
     }
     GroupProcess master = servers.get(0);
-    String masterAddress = master.address() + " " + master.port();
     for (GroupProcess server : servers) {
-      List<String> lines = new ArrayList<>(List.of("save \"\"", "repl-diskless-sync-delay 0"));
-      lines.add("appendonly " + (spec.deployment().isAppendOnly() ? "yes" : "no"));
-      lines.addAll(spec.implementation().serverDirectives(spec.level()));
-      if (!server.equals(master)) {
-        lines.add("replicaof " + masterAddress);
-      }
-      server.configure(this, lines);
+      configureServer(spec, server, master);
     }
     startAll(servers);
     // Supervisors that start later find both replicas in the master's first INFO reply.
     if (!Polling.until(START_TIMEOUT, () -> allReplicateFrom(master))) {
       throw new IllegalStateException("the replicas did not connect; see " + directory);
     }
-    List<String> lines = new ArrayList<>();
-    lines.add("sentinel monitor " + NAME + " " + masterAddress + " 2");
-    lines.add("sentinel down-after-milliseconds " + NAME + " " + spec.downAfter().toMillis());
-    lines.add("sentinel failover-timeout " + NAME + " " + spec.failoverTimeout().toMillis());
-    lines.addAll(spec.implementation().supervisorDirectives(spec.level()));
+    List<String> lines = supervisorDirectives(spec, master);
     for (int i = 0; i < SIZE; i++) {
       supervisors
           .get(i)
@@ -102,6 +91,45 @@ final class NamespaceGroup implements AutoCloseable {
     if (!spec.implementation().proxyCommand(directory).isEmpty()) {
       startProxies(spec, directory);
     }
+  }
+
+  private void configureServer(GroupSpec spec, GroupProcess server, GroupProcess master)
+      throws IOException {
+    List<String> lines = new ArrayList<>(List.of("save \"\"", "repl-diskless-sync-delay 0"));
+    lines.add("appendonly " + (spec.deployment().isAppendOnly() ? "yes" : "no"));
+    lines.addAll(spec.implementation().serverDirectives(spec.level()));
+    if (!server.equals(master)) {
+      lines.add("replicaof " + master.address() + " " + master.port());
+    }
+    server.configure(this, lines);
+  }
+
+  static List<String> supervisorDirectives(GroupSpec spec, GroupProcess master) {
+    List<String> lines = new ArrayList<>();
+    lines.add("sentinel monitor " + NAME + " " + master.address() + " " + master.port() + " 2");
+    lines.add("sentinel down-after-milliseconds " + NAME + " " + spec.downAfter().toMillis());
+    lines.add("sentinel failover-timeout " + NAME + " " + spec.failoverTimeout().toMillis());
+    lines.addAll(spec.implementation().supervisorDirectives(spec.level()));
+    return lines;
+  }
+
+  /** Adds an empty replica that runs the same program as its master, without starting it. */
+  GroupProcess addReplica(GroupSpec spec, GroupProcess master)
+      throws IOException, InterruptedException {
+    Path directory = master.directory().resolve("..").normalize();
+    GroupSpec current =
+        new GroupSpec(
+            master.implementation(),
+            spec.level(),
+            spec.downAfter(),
+            spec.failoverTimeout(),
+            spec.deployment());
+    GroupProcess replica =
+        new GroupProcess(
+            network, network.addHost(), Kind.SERVER, servers.size(), directory, current);
+    configureServer(current, replica, master);
+    servers.add(replica);
+    return replica;
   }
 
   /**
