@@ -49,6 +49,11 @@ public final class LossWindowChecker implements SimulationObserver {
 
   public static final String RULE = "no data is discarded for less, except within the loss window";
 
+  /**
+   * Marks a loss that takes two faults, the replica's and the master's, so no promise covers it.
+   */
+  public static final String AFTER_EMPTY_PROMOTION = "an empty replica was promoted, and ";
+
   /** INFO counts whole seconds, servers act once a second, and clocks drift. */
   private static final long SLACK_MILLIS = 3_000;
 
@@ -65,6 +70,8 @@ public final class LossWindowChecker implements SimulationObserver {
   /** By selected replica: the process of each supervisor that had the facts at that selection. */
   private final Map<SimulatedDataServer, Map<SimulatedSentinel, Integer>> informed =
       new HashMap<>();
+
+  private final Map<SimulatedDataServer, Boolean> wasSelectedEmpty = new HashMap<>();
 
   public LossWindowChecker(SimulationRun world) {
     this.world = world;
@@ -99,6 +106,7 @@ public final class LossWindowChecker implements SimulationObserver {
       byNode.put(other, writes);
     }
     protectedWrites.put(chosen, byNode);
+    wasSelectedEmpty.put(chosen, selection.isWronglyEmpty());
     informed.put(
         chosen,
         world.members().stream()
@@ -126,7 +134,8 @@ public final class LossWindowChecker implements SimulationObserver {
       throw new InvariantViolation(
           world,
           RULE,
-          who
+          (wasSelectedEmpty.getOrDefault(master.get(), false) ? AFTER_EMPTY_PROMOTION : "")
+              + who
               + " tells "
               + node
               + " to drop "

@@ -23,6 +23,7 @@ final class RunSummary {
   private final Map<WriteLedger.Cause, Long> lost = new EnumMap<>(WriteLedger.Cause.class);
   private long worlds;
   private long violations;
+  private long tolerated;
   private long millis;
   private long writes;
   private long acknowledged;
@@ -53,6 +54,11 @@ final class RunSummary {
     addBroken("nothing throws", seed, message);
   }
 
+  synchronized void addTolerated() {
+    worlds++;
+    tolerated++;
+  }
+
   private void addBroken(String rule, long seed, String message) {
     violations++;
     rules.merge(rule, 1L, Long::sum);
@@ -74,6 +80,7 @@ final class RunSummary {
     Map<String, Object> all = new LinkedHashMap<>();
     all.put("worlds", worlds);
     all.put("violations", violations);
+    all.put("tolerated", tolerated);
     all.put("violations_by_rule", new TreeMap<>(rules));
     all.put("broken", broken.stream().map(b -> Map.of(b.seed(), b.message())).toList());
     all.put("seconds", Math.round(seconds * 10) / 10.0);

@@ -2,6 +2,7 @@ package io.sentinelha.core.sim.run;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
+import io.sentinelha.core.sim.check.LossWindowChecker;
 import io.sentinelha.core.sim.fault.FaultPlan;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -27,14 +28,16 @@ public final class Simulation {
 
   private final RunSummary tally = new RunSummary();
   private final int threads;
+  private final boolean isPromisedOnly;
   private final LongFunction<RunOutcome> worlds;
   private final PrintStream err;
   private final AtomicBoolean died = new AtomicBoolean();
   private final long began = System.nanoTime();
 
-  private Simulation(int threads, LongFunction<RunOutcome> worlds, PrintStream err) {
-    this.threads = threads;
-    this.worlds = worlds;
+  private Simulation(SimulationOptions request, LongFunction<RunOutcome> worlds, PrintStream err) {
+    this.threads = request.threads();
+    this.isPromisedOnly = request.isPromisedOnly();
+    this.worlds = n -> worlds.apply(request.nthSeed().applyAsLong(n));
     this.err = err;
   }
 
@@ -74,8 +77,7 @@ public final class Simulation {
     if (request.only().isPresent()) {
       return one(transcriptRunner.apply(request.only().get()), out);
     }
-    Simulation simulation =
-        new Simulation(request.threads(), n -> worlds.apply(request.nthSeed().applyAsLong(n)), err);
+    Simulation simulation = new Simulation(request, worlds, err);
     simulation.runConsecutive(request.from(), request.seeds());
     simulation.runRandom(request.randomSeconds());
     return simulation.report(request.json(), out);
@@ -168,6 +170,11 @@ public final class Simulation {
       String message = "seed " + seed + ": nothing throws: " + e;
       tally.addThrown(seed, message);
       err.println("BROKEN " + message);
+      return;
+    }
+    if (isPromisedOnly && outcome.message().contains(LossWindowChecker.AFTER_EMPTY_PROMOTION)) {
+      tally.addTolerated();
+      err.println("TOLERATED " + outcome.message());
       return;
     }
     tally.add(outcome);

@@ -2,6 +2,7 @@ package io.sentinelha.core.sim.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.core.sim.check.LossWindowChecker;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -43,8 +44,17 @@ final class SimulationCommandLineTest {
     if (seed == 3) {
       throw new StackOverflowError("too deep");
     }
-    return new RunOutcome(
-        seed, 0, 1, 0, 0, Map.of(), 0, 0, List.of(), Optional.empty(), "", List.of());
+    Optional<String> rule = Optional.of(LossWindowChecker.RULE).filter(any -> seed >= 100);
+    String message = seed == 100 ? LossWindowChecker.AFTER_EMPTY_PROMOTION : "";
+    return new RunOutcome(seed, 0, 1, 0, 0, Map.of(), 0, 0, List.of(), rule, message, List.of());
+  }
+
+  @Test
+  void onlyALossAfterAnEmptyPromotionIsToleratedAndOnlyOnRequest() throws Exception {
+    assertThat(run("--from", "100", "--seeds", "1", "--promised-only")).isZero();
+    assertThat(text(err)).contains("TOLERATED");
+    assertThat(run("--from", "100", "--seeds", "1")).isEqualTo(1);
+    assertThat(run("--from", "101", "--seeds", "1", "--promised-only")).isEqualTo(1);
   }
 
   @ParameterizedTest

@@ -21,7 +21,8 @@ record SimulationOptions(
     long randomSeconds,
     Optional<Long> only,
     Optional<Path> json,
-    int threads) {
+    int threads,
+    boolean isPromisedOnly) {
 
   static final String USAGE =
       """
@@ -35,6 +36,7 @@ record SimulationOptions(
         --json FILE           also write the summary to FILE
         --lossless            only runs with write-safety lossless; a third of them lose a disk
         --lost-disk           only those that lose a disk
+        --promised-only       only report a loss after an empty replica was promoted
         --threads N           default: one for each core
         --mutations           list the deliberate bugs and the seeds that detect them
         --help                print this help
@@ -52,6 +54,7 @@ record SimulationOptions(
    */
   static SimulationOptions read(List<String> args) {
     boolean help = false;
+    boolean isPromisedOnly = false;
     LongUnaryOperator nthSeed = n -> n;
     long from = 1;
     Optional<Long> seeds = Optional.empty();
@@ -67,6 +70,7 @@ record SimulationOptions(
         case "--seeds" -> seeds = Optional.of(positive(option, left, Long.MAX_VALUE));
         case "--lossless" -> nthSeed = FaultPlan::losslessSeed;
         case "--lost-disk" -> nthSeed = FaultPlan::lostDiskSeed;
+        case "--promised-only" -> isPromisedOnly = true;
         case "--from" -> from = number(option, value(option, left));
         case "--random-for" -> randomSeconds = positive(option, left, Integer.MAX_VALUE);
         case "--seed" -> only = Optional.of(number(option, value(option, left)));
@@ -78,7 +82,8 @@ record SimulationOptions(
       }
     }
     long count = seeds.orElse(randomSeconds > 0 ? 0L : DEFAULT_SEEDS);
-    return new SimulationOptions(help, nthSeed, from, count, randomSeconds, only, json, threads);
+    return new SimulationOptions(
+        help, nthSeed, from, count, randomSeconds, only, json, threads, isPromisedOnly);
   }
 
   private static String value(String option, Queue<String> left) {
