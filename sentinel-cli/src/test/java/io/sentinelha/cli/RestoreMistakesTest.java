@@ -151,7 +151,8 @@ final class RestoreMistakesTest {
       CliResult result = group.cli("restore", file, "--replace", "--yes");
 
       assertThat(result.status()).isEqualTo(7);
-      assertThat(result.err()).contains("The restore is incomplete: about 4 of 5 keys");
+      assertThat(result.err())
+          .contains("incomplete: 4 of 5 keys were confirmed", "former keys may already be deleted");
       assertThat(master.run("EXISTS cart:9")).isEqualTo("0");
     } finally {
       master.run("ACL SETUSER default +select");

@@ -73,10 +73,12 @@ final class RestoreRun {
 
   /** What to tell the operator if the restore ends now. May be called from any thread. */
   String incomplete() {
-    return "The restore is incomplete: about %s of %s were restored. Run the command again%s."
+    return ("The restore is incomplete: %s of %s were confirmed, and more may have been written.%s"
+            + " Run the command again%s.")
         .formatted(
             Amounts.number(answeredKeys),
             Amounts.keys(contents.keys()),
+            scope.flushes() ? " The former keys may already be deleted." : "",
             scope.replaces() || scope.pattern().isPresent() ? "" : " with --replace");
   }
 
