@@ -104,7 +104,7 @@ public final class InitializedGroup implements AutoCloseable {
         await(machine.address() + " knows the group")
             .pollInSameThread()
             .pollInterval(Duration.ofMillis(250))
-            .atMost(Duration.ofMillis(Waits.WAIT_MILLIS))
+            .atMost(Duration.ofMillis(Machine.START_MILLIS))
             .until(() -> knowsGroup(supervisor));
       }
     }

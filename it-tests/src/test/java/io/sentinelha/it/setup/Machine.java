@@ -1,5 +1,6 @@
 package io.sentinelha.it.setup;
 
+import io.sentinelha.group.Await;
 import io.sentinelha.it.CheckedCommand;
 import io.sentinelha.it.NamespaceNetwork;
 import io.sentinelha.it.Product;
@@ -38,6 +39,9 @@ public final class Machine implements AutoCloseable {
       this.port = port;
     }
   }
+
+  /** A group starts nine JVMs, which is slow on a busy machine. */
+  static final int START_MILLIS = 180_000;
 
   /** The namespaces, and with them all files, last until this script's standard input ends. */
   private static final String BOOT =
@@ -166,8 +170,9 @@ public final class Machine implements AutoCloseable {
 
   /** Waits until the service listens on the machine's network. */
   public void awaitListening(Service service) {
-    Waits.until(
+    Await.until(
         service.unit + " listens on " + address(),
+        START_MILLIS,
         () -> {
           try (Socket socket = connect(service)) {
             return socket.isConnected();
