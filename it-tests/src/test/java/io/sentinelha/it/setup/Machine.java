@@ -1,6 +1,8 @@
 package io.sentinelha.it.setup;
 
 import io.sentinelha.group.Await;
+import static java.util.Objects.requireNonNull;
+
 import io.sentinelha.it.CheckedCommand;
 import io.sentinelha.it.NamespaceNetwork;
 import io.sentinelha.it.Product;
@@ -159,6 +161,11 @@ public final class Machine implements AutoCloseable {
       }
     }
     return command;
+  }
+
+  /** Sends SIGHUP, as {@code systemctl reload} does. */
+  public void reload(Service service) throws IOException, InterruptedException {
+    requireNonNull(processes.get(service)).signal("HUP");
   }
 
   public void kill(Service service) {

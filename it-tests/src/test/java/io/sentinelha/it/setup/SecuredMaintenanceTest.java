@@ -1,0 +1,206 @@
+package io.sentinelha.it.setup;
+
+import static io.sentinelha.it.setup.InitializedGroup.NAME;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+
+import io.sentinelha.it.Cli;
+import io.sentinelha.it.Waits;
+import io.sentinelha.it.setup.Machine.Service;
+import io.sentinelha.resp.RespValue;
+import io.sentinelha.resp.client.RespClient;
+import io.sentinelha.testkit.SharesCores;
+import io.sentinelha.testkit.Soak;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Changes passwords and restores a backup in a group from {@code init}, with TLS and users. */
+@SharesCores
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+final class SecuredMaintenanceTest {
+
+  private static final List<String> USERS =
+      Soak.choose(
+          List.of("app", "proxy", "supervisor"),
+          List.of("admin", "app", "proxy", "supervisor", "peer", "replication"));
+  private static final List<Service> SERVICES =
+      List.of(Service.REDIS, Service.SUPERVISOR, Service.PROXY);
+
+  private final Map<String, String> oldPasswords = new HashMap<>();
+  private InitializedGroup group;
+
+  @BeforeAll
+  void start(@TempDir Path directory) throws IOException {
+    group = InitializedGroup.start(directory);
+  }
+
+  @AfterAll
+  void stop() throws IOException {
+    group.close();
+  }
+
+  @Test
+  void passwordsChangeUnderWritesWithoutAFailedLoginOrABrokenLink() throws Exception {
+    try (ProxyWriter writer = new ProxyWriter(group, password("app"))) {
+      List<String> links = replicationLinks();
+      for (String user : USERS) {
+        oldPasswords.put(user, password(user));
+        Files.writeString(secret(user), "new-" + user + "\n");
+        changePassword(user);
+      }
+      writer.usePassword(password("app"));
+      reloadProxies();
+      assertThat(replicationLinks()).isEqualTo(links);
+
+      Machine former = group.master();
+      succeeds("switchover", NAME);
+      writer.awaitWritesThroughEveryProxy();
+      assertThat(group.master()).isNotSameAs(former);
+    }
+    if (Soak.isOn()) {
+      crashTheMaster();
+    }
+
+    try (ProxyWriter writer = new ProxyWriter(group, password("app"))) {
+      List<String> links = replicationLinks();
+      for (String user : USERS) {
+        changePassword(user, "--finish", "--yes");
+      }
+      writer.awaitWritesThroughEveryProxy();
+      assertThat(replicationLinks()).isEqualTo(links);
+    }
+    assertNoFailedLogin();
+
+    Machine master = group.master();
+    Machine replica = group.machines().stream().filter(m -> !m.equals(master)).findAny().get();
+    restart(Soak.choose(List.of(replica), group.machines()));
+    try (ProxyWriter writer = new ProxyWriter(group, password("app"))) {
+      writer.awaitWritesThroughEveryProxy();
+    }
+    assertNoFailedLogin();
+    assertOldPasswordsAreRefused();
+  }
+
+  @Test
+  void aBackupIsRestoredOnEveryNode() throws IOException {
+    String large = "0123456789".repeat(10_000);
+    call(group.master(), Service.REDIS, "MSET", "kept", large, "changed", "before");
+    succeeds("backup", NAME, "backup.rdb");
+    call(group.master(), Service.REDIS, "MSET", "changed", "after", "added", "1");
+
+    succeeds("restore", NAME, "backup.rdb", "--replace", "--yes");
+
+    for (Machine machine : group.machines()) {
+      RespValue values = call(machine, Service.REDIS, "MGET", "kept", "changed", "added");
+      assertThat(RespClient.elements(values).stream().map(RespClient::text))
+          .containsExactly(large, "before", "");
+    }
+  }
+
+  private void changePassword(String user, String... options) throws IOException {
+    List<String> command = new ArrayList<>(List.of("change-password", NAME, user));
+    command.addAll(List.of("--new-password-file", secret(user).toString()));
+    command.addAll(List.of(options));
+    succeeds(command.toArray(String[]::new));
+  }
+
+  private void reloadProxies() throws IOException, InterruptedException {
+    String edit = "s/^(masterauth|sentinel-pass) .*/\\1 " + password("proxy") + "/";
+    for (Machine machine : group.machines()) {
+      machine.run("sed", "-Ei", edit, "/etc/sentinel-ha/proxy.conf");
+      machine.reload(Service.PROXY);
+      Waits.until("the proxy has reloaded", () -> machine.log(Service.PROXY).contains("Reloaded"));
+    }
+  }
+
+  private void crashTheMaster() throws IOException {
+    group.awaitFormed();
+    assertNoFailedLogin(); // The crash erases the master's log.
+    Machine former = group.master();
+    former.kill(Service.REDIS);
+    Waits.until("another master is elected", () -> !group.master().equals(former));
+    former.start(Service.REDIS);
+    group.awaitFormed();
+  }
+
+  private void restart(List<Machine> machines) throws IOException {
+    for (Machine machine : machines) {
+      call(machine, Service.REDIS, "SAVE");
+      machine.kill(Service.PROXY);
+      machine.kill(Service.SUPERVISOR);
+    }
+    machines.forEach(machine -> machine.kill(Service.REDIS));
+    for (Service service : SERVICES) {
+      for (Machine machine : machines) {
+        machine.start(service);
+      }
+      machines.forEach(machine -> machine.awaitListening(service));
+    }
+    group.awaitFormed();
+  }
+
+  /** The IDs of the replicas' connections, which change if a link breaks. */
+  private List<String> replicationLinks() throws IOException {
+    RespValue clients = call(group.master(), Service.REDIS, "CLIENT", "LIST", "TYPE", "replica");
+    List<String> ids = RespClient.text(clients).lines().map(l -> l.split(" ", 2)[0]).toList();
+    assertThat(ids).hasSize(group.machines().size() - 1);
+    return ids;
+  }
+
+  private void assertNoFailedLogin() throws IOException {
+    for (Machine machine : group.machines()) {
+      for (Service service : List.of(Service.REDIS, Service.SUPERVISOR)) {
+        Stream<Map<String, String>> denials =
+            RespClient.elements(call(machine, service, "ACL", "LOG", "128")).stream()
+                .map(RespClient::toMap);
+        assertThat(denials)
+            .as("%s on %s", service, machine.address())
+            .noneMatch(denial -> "auth".equals(denial.get("reason")));
+      }
+    }
+  }
+
+  private void assertOldPasswordsAreRefused() {
+    for (Machine machine : group.machines()) {
+      for (Service service : List.of(Service.REDIS, Service.SUPERVISOR)) {
+        oldPasswords.forEach(
+            (user, old) ->
+                assertThatIOException()
+                    .isThrownBy(() -> group.connect(machine, service, user, old).close())
+                    .withMessageContaining("WRONGPASS"));
+      }
+    }
+  }
+
+  private RespValue call(Machine machine, Service service, String... command) throws IOException {
+    try (RespClient client = group.connect(machine, service, "admin")) {
+      RespValue reply = client.call(command);
+      assertThat(reply).isNotInstanceOf(RespValue.ErrorReply.class);
+      return reply;
+    }
+  }
+
+  private void succeeds(String... command) throws IOException {
+    Cli.Outcome outcome = group.sentinel(command);
+    assertThat(outcome.status()).as("%s: %s", List.of(command), outcome).isZero();
+  }
+
+  private Path secret(String user) {
+    return group.files().resolve("secrets").resolve(user);
+  }
+
+  private String password(String user) throws IOException {
+    return Files.readString(secret(user)).strip();
+  }
+}
