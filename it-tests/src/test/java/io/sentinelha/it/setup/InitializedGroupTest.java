@@ -13,23 +13,13 @@ import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Takes the output of {@code sentinel init} to a running group, as the manual describes. */
+/**
+ * Takes the output of {@code sentinel init} to a running lossless group, as the manual describes.
+ * {@link SecuredMaintenanceTest} does that for Redis servers.
+ */
 final class InitializedGroupTest {
 
   @TempDir private Path directory;
-
-  @Test
-  void aGuardedGroupOfRedisServersIsHealthyAndSwitchesOverWithoutErrors() throws Exception {
-    try (InitializedGroup group = InitializedGroup.start(directory)) {
-      assertHealthy(group);
-      assertSwitchoverGivesNoError(group);
-
-      try (RespClient master = group.connect(group.master(), Service.REDIS, "admin")) {
-        assertThat(RespClient.toMap(master.call("CONFIG", "GET", "min-replicas-to-write")))
-            .containsEntry("min-replicas-to-write", "1");
-      }
-    }
-  }
 
   @Test
   void aLosslessGroupIsHealthyAndSwitchesOverWithoutErrors() throws Exception {
@@ -41,7 +31,7 @@ final class InitializedGroupTest {
     }
   }
 
-  private static void assertHealthy(InitializedGroup group) throws IOException {
+  static void assertHealthy(InitializedGroup group) throws IOException {
     Cli.Outcome doctor = group.sentinel("doctor");
     assertThat(doctor.status()).as("%s", doctor).isZero();
     for (Service service : Service.values()) {
@@ -51,7 +41,7 @@ final class InitializedGroupTest {
     }
   }
 
-  private static void assertSwitchoverGivesNoError(InitializedGroup group) throws Exception {
+  static void assertSwitchoverGivesNoError(InitializedGroup group) throws Exception {
     Machine first = group.master();
     FutureTask<Cli.Outcome> switchover = new FutureTask<>(() -> group.sentinel("switchover", NAME));
     try (RespClient client = group.connect(group.machines().get(1), Service.PROXY, "app")) {

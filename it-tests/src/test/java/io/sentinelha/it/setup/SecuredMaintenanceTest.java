@@ -9,7 +9,6 @@ import io.sentinelha.it.Waits;
 import io.sentinelha.it.setup.Machine.Service;
 import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
-import io.sentinelha.testkit.SharesCores;
 import io.sentinelha.testkit.Soak;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,12 +20,18 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Changes passwords and restores a backup in a group from {@code init}, with TLS and users. */
-@SharesCores
+/**
+ * Sets up Redis servers with {@code init}, changes their passwords and restores a backup. The tests
+ * share one group, which takes long to start.
+ */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class SecuredMaintenanceTest {
 
@@ -48,6 +53,22 @@ final class SecuredMaintenanceTest {
   @AfterAll
   void stop() throws IOException {
     group.close();
+  }
+
+  @Test
+  @Order(1)
+  void theUneditedOutputIsHealthyAndSwitchesOverWithoutErrors() throws Exception {
+    InitializedGroupTest.assertHealthy(group);
+    InitializedGroupTest.assertSwitchoverGivesNoError(group);
+    group.awaitFormed();
+    // The check above tried a wrong login on purpose.
+    for (Machine machine : group.machines()) {
+      call(machine, Service.REDIS, "ACL", "LOG", "RESET");
+      call(machine, Service.SUPERVISOR, "ACL", "LOG", "RESET");
+    }
+
+    RespValue guard = call(group.master(), Service.REDIS, "CONFIG", "GET", "min-replicas-to-write");
+    assertThat(RespClient.toMap(guard)).containsEntry("min-replicas-to-write", "1");
   }
 
   @Test
@@ -153,7 +174,8 @@ final class SecuredMaintenanceTest {
   /** The IDs of the replicas' connections, which change if a link breaks. */
   private List<String> replicationLinks() throws IOException {
     RespValue clients = call(group.master(), Service.REDIS, "CLIENT", "LIST", "TYPE", "replica");
-    List<String> ids = RespClient.text(clients).lines().map(l -> l.split(" ", 2)[0]).toList();
+    List<String> ids =
+        RespClient.text(clients).lines().map(l -> l.split(" ", 2)[0]).sorted().toList();
     assertThat(ids).hasSize(group.machines().size() - 1);
     return ids;
   }
