@@ -1,8 +1,8 @@
 package io.sentinelha.it.setup;
 
-import io.sentinelha.group.Await;
 import static java.util.Objects.requireNonNull;
 
+import io.sentinelha.group.Await;
 import io.sentinelha.it.CheckedCommand;
 import io.sentinelha.it.NamespaceNetwork;
 import io.sentinelha.it.Product;

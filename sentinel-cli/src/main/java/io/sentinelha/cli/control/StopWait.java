@@ -66,7 +66,7 @@ record StopWait(ConnectionOptions target, long timeoutMillis, PrintWriter progre
         reason = e.text();
       }
       if (!reason.equals(shown)) {
-        progress.println("waiting: " + TextValidator.visible(reason));
+        progress.println("waiting: " + TextValidator.visible(reason.replace("\n", "; ")));
         progress.flush();
         shown = reason;
       }
