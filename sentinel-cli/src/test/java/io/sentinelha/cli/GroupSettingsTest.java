@@ -103,7 +103,10 @@ final class GroupSettingsTest {
 
     @Test
     void aSwitchoverRefusesAReplicaThatWouldEvictKeys() throws IOException {
-      replica.run("CONFIG SET maxmemory 100mb maxmemory-policy allkeys-lru");
+      // The supervisor's last INFO then shows a replica that needs no check.
+      replica.run("CONFIG SET replica-priority 0");
+      eventually(() -> group.cli("what-if").out().contains("priority 0"));
+      replica.run("CONFIG SET replica-priority 100 maxmemory 100mb maxmemory-policy allkeys-lru");
 
       CliResult refused = group.cli("switchover", "--to", replica.address(), "--yes");
 

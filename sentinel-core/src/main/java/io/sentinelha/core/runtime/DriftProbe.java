@@ -162,9 +162,11 @@ final class DriftProbe {
               for (int i = 0; i + 1 < pairs.size(); i += 2) {
                 settings.put(pairs.get(i), pairs.get(i + 1));
               }
+              // The last INFO may be older than the settings, and than a change of the priority.
+              String priority = settings.getOrDefault("replica-priority", "" + node.priority());
               return new NodeReplies(
                   node.address(),
-                  node.priority() != 0,
+                  !priority.equals("0"),
                   new NodeSettings(settings, node.infoText()),
                   users);
             });
