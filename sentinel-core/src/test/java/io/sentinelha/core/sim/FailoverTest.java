@@ -29,7 +29,7 @@ final class FailoverTest {
       PrimarySettings.defaults(2).withDownAfterMillis(1_000).withFailoverTimeoutMillis(10_000);
 
   static LongStream seeds() {
-    return LongStream.rangeClosed(1, 20);
+    return LongStream.rangeClosed(1, Soak.choose(8, 20));
   }
 
   private static SimulationRun startedGroup(long seed, int supervisors, PrimarySettings settings) {

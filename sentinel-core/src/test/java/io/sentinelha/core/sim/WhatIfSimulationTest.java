@@ -15,6 +15,7 @@ import io.sentinelha.core.whatif.Forecast.Outcome;
 import io.sentinelha.core.whatif.WhatIf;
 import io.sentinelha.quorum.Epoch;
 import io.sentinelha.testkit.Slow;
+import io.sentinelha.testkit.Soak;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +35,7 @@ final class WhatIfSimulationTest {
       PrimarySettings.defaults(2).withDownAfterMillis(1_000).withFailoverTimeoutMillis(20_000);
 
   static LongStream seeds() {
-    return LongStream.rangeClosed(1, 200);
+    return LongStream.rangeClosed(1, Soak.choose(100, 200));
   }
 
   private static SimulationRun startedGroup(long seed, int supervisors, int replicas, int quorum) {
