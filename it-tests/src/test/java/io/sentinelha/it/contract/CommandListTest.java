@@ -30,7 +30,7 @@ final class CommandListTest {
           "sentinel|history",
           "sentinel|explain",
           "sentinel|whatif",
-          "sentinel|can-stop",
+          "sentinel|can-stop","sentinel|start-role","sentinel|is-ready","sentinel|prepare-stop",
           "sentinel|precheck",
           "sentinel|status",
           "sentinel|cluster",

@@ -144,7 +144,7 @@ record DiagnosticCommands(Overview overview) {
   }
 
   @SuppressWarnings("FutureReturnValueIgnored") // A failure becomes the reply.
-  private static <T> void answer(
+  static <T> void answer(
       CommandCall call, CompletableFuture<T> coming, BiConsumer<ReplyBuffer, T> writer) {
     DeferredReply promise = call.defer();
     coming.whenComplete(

@@ -37,7 +37,7 @@ import java.util.stream.IntStream;
 record ManagementCommands(Supplier<SupervisorView> view, EngineGateway engine, ProcessAccess host) {
 
   private static final int HIGHEST_PORT = 65_535;
-  private static final long SWITCHOVER_MILLIS = 10_000;
+  static final long SWITCHOVER_MILLIS = 10_000;
   private static final long LONGEST_SWITCHOVER_MILLIS = 600_000;
 
   private static final long PAUSE_SECONDS = 300;

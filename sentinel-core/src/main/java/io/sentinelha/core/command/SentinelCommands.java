@@ -33,6 +33,7 @@ public record SentinelCommands(
     InspectionCommands inspection = new InspectionCommands(view, clock, host);
     DiagnosticCommands diagnostics = new DiagnosticCommands(overview);
     ManagementCommands management = new ManagementCommands(view, engine, host);
+    NodeCommands nodes = new NodeCommands(overview, engine);
     RemovalCommands removals = new RemovalCommands(view, management, membership);
     registry
         .on("sentinel|get-master-addr-by-name", inspection::addressByName)
@@ -47,6 +48,9 @@ public record SentinelCommands(
         .on("sentinel|ckquorum", diagnostics::checkQuorum)
         .on("sentinel|precheck", diagnostics::precheck)
         .on("sentinel|can-stop", diagnostics::canStop)
+        .on("sentinel|start-role", nodes::startRole)
+        .on("sentinel|is-ready", nodes::isReady)
+        .on("sentinel|prepare-stop", nodes::prepareStop)
         .on("sentinel|whatif", diagnostics::whatIf)
         .on("sentinel|status", diagnostics::status)
         .on("sentinel|myid", inspection::myId)

@@ -179,8 +179,8 @@ final class LiveOverview implements Overview, AutoCloseable {
     return evidence(current, List.of(name));
   }
 
-  /** A group's confirmations, from fresh INFO replies; empty if the master is unknown. */
-  CompletableFuture<Optional<Confirmations>> confirmations(String name) {
+  @Override
+  public CompletableFuture<Optional<Confirmations>> confirmations(String name) {
     return afterInfo(List.of(name), () -> confirmations(published.get(), name));
   }
 

@@ -2,6 +2,7 @@ package io.sentinelha.core.status;
 
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.SupervisorView;
+import io.sentinelha.core.whatif.Confirmations;
 import io.sentinelha.core.whatif.StopVerdict;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +39,11 @@ public interface Overview {
    * most for the replicas to confirm the latest writes. Empty if the master or the node is unknown.
    */
   default CompletableFuture<Optional<StopVerdict>> canStop(String name, Optional<Endpoint> node) {
+    return CompletableFuture.completedFuture(Optional.empty());
+  }
+
+  /** A group's confirmations, from fresh INFO replies; empty if the master is unknown. */
+  default CompletableFuture<Optional<Confirmations>> confirmations(String name) {
     return CompletableFuture.completedFuture(Optional.empty());
   }
 

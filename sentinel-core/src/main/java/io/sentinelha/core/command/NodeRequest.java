@@ -1,0 +1,85 @@
+package io.sentinelha.core.command;
+
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.HostName;
+import io.sentinelha.core.engine.TextValidator;
+import io.sentinelha.core.whatif.NodeAddress;
+import io.sentinelha.core.whatif.NodeAnswer;
+import io.sentinelha.core.whatif.NodeLifecycle;
+import io.sentinelha.resp.Args;
+import io.sentinelha.resp.CommandError;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** The arguments of START-ROLE, IS-READY and PREPARE-STOP, from the node's address on. */
+final class NodeRequest {
+
+  private static final int NODE = 3;
+
+  private final Args args;
+  private final CommandError syntax;
+  private int next = NODE;
+
+  final NodeAddress node;
+  String runId = "";
+  String zone = "";
+  boolean isEmpty;
+  long waitedMillis;
+  private long lastEpoch;
+  private NodeAddress lastMaster = new NodeAddress(Endpoint.NOWHERE);
+
+  /** Accepts the options that the usage line names. */
+  NodeRequest(Args args, String usage) {
+    this.args = args;
+    syntax = CommandError.of("ERR syntax error: SENTINEL " + usage);
+    node = address();
+    if (usage.contains("<run-id>")) {
+      runId = text();
+    }
+    List<String> options = List.of(usage.split("[\\[\\] ]+"));
+    while (next < args.count()) {
+      String option = text().toUpperCase(Locale.ROOT);
+      switch (options.contains(option) ? option : "") {
+        case "EMPTY" -> isEmpty = true;
+        case "WAITED" -> waitedMillis = 1_000 * Math.min(number(), Integer.MAX_VALUE);
+        case "ZONE" -> zone = zone();
+        case "LAST" -> {
+          lastEpoch = number();
+          lastMaster = address();
+        }
+        default -> throw syntax;
+      }
+    }
+  }
+
+  /** The answer if the node remembers a later master than the supervisor. */
+  Optional<NodeAnswer> outdated(NodeLifecycle lifecycle) {
+    return lifecycle.outdated(lastEpoch, lastMaster);
+  }
+
+  private String text() {
+    if (next >= args.count()) {
+      throw syntax;
+    }
+    return args.text(next++);
+  }
+
+  private String zone() {
+    return Optional.of(text()).filter(TextValidator::isId).orElseThrow(() -> syntax);
+  }
+
+  private long number() {
+    return Optional.of(text())
+        .filter(digits -> digits.matches("\\d{1,18}"))
+        .map(Long::valueOf)
+        .orElseThrow(() -> syntax);
+  }
+
+  private NodeAddress address() {
+    return Endpoint.parse(text())
+        .flatMap(at -> HostName.canonical(at.host()).map(host -> new Endpoint(host, at.port())))
+        .map(NodeAddress::new)
+        .orElseThrow(() -> syntax);
+  }
+}

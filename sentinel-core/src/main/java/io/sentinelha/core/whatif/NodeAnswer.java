@@ -1,0 +1,38 @@
+package io.sentinelha.core.whatif;
+
+import java.util.Locale;
+
+/**
+ * What one supervisor answers a data node that is starting, running or stopping. A supervisor can
+ * be outdated, so the node acts only on an answer that a majority gives.
+ *
+ * @param reason why the node must ask again; empty for the other kinds
+ */
+public record NodeAnswer(Kind kind, String reason) {
+
+  public enum Kind {
+    MASTER,
+    REPLICA,
+    /** The node was the master and has no data, and its replicas are all back: force a failover. */
+    FAILOVER,
+    /** The node remembers a later master than this supervisor, which must have lost its state. */
+    OUTDATED,
+    /** The node is the master, and this supervisor should now replace it. */
+    SWITCHOVER,
+    STOP,
+    TRY_AGAIN;
+
+    /** The value in replies. */
+    public String wireName() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  static NodeAnswer of(Kind kind) {
+    return new NodeAnswer(kind, "");
+  }
+
+  public static NodeAnswer tryAgain(String reason) {
+    return new NodeAnswer(Kind.TRY_AGAIN, reason);
+  }
+}

@@ -1,0 +1,166 @@
+package io.sentinelha.core.sim;
+
+import static io.sentinelha.core.sim.SimulationRun.MASTER;
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.PrimarySettings;
+import io.sentinelha.core.sim.SimulatedDataServer.StartupData;
+import io.sentinelha.core.whatif.Confirmations;
+import io.sentinelha.core.whatif.NodeAddress;
+import io.sentinelha.core.whatif.NodeAnswer;
+import io.sentinelha.core.whatif.NodeAnswer.Kind;
+import io.sentinelha.core.whatif.NodeLifecycle;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Servers that ask the supervisors before they start, as under the Helm chart and systemd. */
+final class NodeLifecycleTest extends StockScenario {
+
+  private static final long POLL_MILLIS = 200;
+
+  private record Vote(Kind kind, Endpoint master) {}
+
+  static LongStream seeds() {
+    return LongStream.rangeClosed(1, 10);
+  }
+
+  private static NodeLifecycle lifecycle(SimulatedSupervisor supervisor, SimulatedDataServer node) {
+    return new NodeLifecycle(
+        new Confirmations(
+            supervisor.master(MASTER), Confirmations.Evidence.NONE, supervisor.localNow()),
+        new NodeAddress(node.address));
+  }
+
+  private Optional<Vote> majority(SimulatedDataServer node, StartupData files, long waited) {
+    Map<Vote, Long> votes =
+        world.supervisors().stream()
+            .filter(SimulatedSupervisor::isRunning)
+            .map(
+                s ->
+                    new Vote(
+                        lifecycle(s, node).start(files == StartupData.EMPTY, waited).kind(),
+                        s.master(MASTER).address()))
+            .collect(groupingBy(vote -> vote, counting()));
+    return votes.keySet().stream().filter(vote -> votes.get(vote) >= 2).findAny();
+  }
+
+  /** Does what the start scripts do; false if the node still waits after this time. */
+  private boolean startWithin(long millis, SimulatedDataServer node, StartupData files) {
+    for (long waited = 0; waited <= millis; waited += POLL_MILLIS) {
+      Vote vote = majority(node, files, waited).orElse(new Vote(Kind.TRY_AGAIN, node.address));
+      if (vote.kind == Kind.MASTER || vote.kind == Kind.REPLICA) {
+        node.restart(files);
+        node.replicaOf(Optional.of(vote.master).filter(any -> vote.kind == Kind.REPLICA));
+        return true;
+      }
+      if (vote.kind == Kind.FAILOVER) {
+        force();
+      }
+      world.run(POLL_MILLIS);
+    }
+    return false;
+  }
+
+  private void assertAllHave(long writes) {
+    world.run(15_000);
+    assertThat(world.servers()).filteredOn(SimulatedDataServer::isMaster).hasSize(1);
+    assertThat(world.servers()).allMatch(server -> server.data().writes() >= writes);
+  }
+
+  private List<SimulatedDataServer> replicas() {
+    return List.of(world.data(2), world.data(3));
+  }
+
+  /** Without the question, some of these seeds lose everything: see QuickMasterRestartTest. */
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void aMasterThatRestartsAtOnceWithoutDataComesBackAsAReplica(long seed) {
+    world = SimulationRun.of(seed, 3, 2, PrimarySettings.defaults(2).withDownAfterMillis(5_000));
+    world.configureReplication(6_000, 1, 1_000);
+    world.addClient(MASTER, true, 100);
+    world.run(25_000 + seed * 100);
+    long written = world.data(2).data().writes();
+
+    world.data(1).kill();
+    if (seed % 2 == 0) {
+      world.supervisors().forEach(SimulatedSupervisor::kill);
+      world.supervisors().forEach(SimulatedSupervisor::restart);
+    }
+
+    assertThat(
+            startWithin(15_000, world.data(1), seed % 4 < 2 ? StartupData.EMPTY : StartupData.OLD))
+        .isTrue();
+    assertThat(world.data(1).isMaster()).isFalse();
+    assertAllHave(written);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"DATA", "EMPTY"})
+  void afterAllServersStoppedOnlyAMasterWithItsFilesResumes(StartupData files) {
+    SimulatedDataServer master = start(2, SETTINGS);
+    long written = world.data(2).data().writes();
+    world.servers().forEach(SimulatedDataServer::kill);
+    world.run(3_000);
+    replicas().forEach(replica -> assertThat(startWithin(0, replica, StartupData.DATA)).isTrue());
+
+    assertThat(startWithin(DELAY_MILLIS / 2, master, files)).isTrue();
+
+    assertThat(master.isMaster()).isEqualTo(files == StartupData.DATA);
+    assertAllHave(written);
+  }
+
+  @Test
+  void anEmptyMasterWaitsForReplicasThatAreDownAndResumesOnceTheyAreEmptyToo() {
+    SimulatedDataServer master = start(2, SETTINGS);
+    world.servers().forEach(SimulatedDataServer::kill);
+    assertThat(startWithin(120_000, master, StartupData.EMPTY)).isFalse();
+
+    replicas().forEach(replica -> replica.restart(StartupData.EMPTY));
+
+    assertThat(startWithin(3_000, master, StartupData.EMPTY)).isTrue();
+    assertThat(master.isMaster()).isTrue();
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"OLD", "EMPTY"})
+  void duringAPauseAMasterResumesAtOnceUnlessItIsEmpty(StartupData files) {
+    SimulatedDataServer master = start(2, SETTINGS);
+    world.supervisor(1).ask(id -> new Event.PauseFailovers(id, MASTER, 600_000, 1, 0, ""), r -> {});
+    world.run(3_000);
+    master.kill();
+
+    assertThat(startWithin(files == StartupData.OLD ? 0 : 60_000, master, files))
+        .isEqualTo(files == StartupData.OLD);
+  }
+
+  @Test
+  void aMasterWithFilesResumesIfNoFailoverComes() {
+    SimulatedDataServer master = start(2, SETTINGS.withQuorum(3));
+    world.supervisor(3).kill();
+    master.kill();
+
+    assertThat(startWithin(30_000, master, StartupData.DATA)).isTrue();
+    assertThat(master.isMaster()).isTrue();
+  }
+
+  @Test
+  void aSupervisorThatHasLostItsStateIsOutdated() {
+    SimulatedDataServer first = start(2, SETTINGS);
+    NodeLifecycle node = lifecycle(world.supervisor(1), first);
+    NodeAddress second = new NodeAddress(world.data(2).address);
+
+    assertThat(node.outdated(3, second).map(NodeAnswer::kind)).contains(Kind.OUTDATED);
+    assertThat(node.outdated(0, second)).isEmpty();
+    assertThat(node.outdated(3, new NodeAddress(first.address))).isEmpty();
+  }
+}
