@@ -10,6 +10,7 @@ import io.sentinelha.testkit.ServerBinary;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -195,6 +196,26 @@ final class RestoreMistakesTest {
 
     assertThat(group.cli("backup", last.toString(), "--yes", "--force").out()).contains("0 keys");
     assertThat(group.cli("backup", last.toString(), "--yes").status()).isZero();
+  }
+
+  @Test
+  void keepDeletesOnlyTheOldestBackupsOfThisMasterAndOnlyAfterASuccess() throws IOException {
+    Path series = Files.createDirectory(folder.resolve("series"));
+    List<String> others =
+        List.of("m-20200102-000000.rdb", "m-by-hand.rdb", "n-20100101-000000.rdb");
+    Files.copy(Path.of(file), series.resolve("m-20200101-000000.rdb"));
+    for (String name : others) {
+      Files.copy(Path.of(file), series.resolve(name));
+    }
+
+    assertThat(group.cli("backup", series.toString(), "--keep", "2").status()).isZero();
+    String[] kept = series.toFile().list();
+    assertThat(kept).hasSize(4).containsAll(others).doesNotContain("m-20200101-000000.rdb");
+
+    master.run("FLUSHALL");
+    assertThat(group.cli("backup", series.toString(), "--keep", "1", "--yes").err())
+        .contains("group has none");
+    assertThat(series.toFile().list()).containsExactlyInAnyOrder(kept);
   }
 
   @Test

@@ -23,6 +23,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -47,6 +48,7 @@ import picocli.CommandLine.Parameters;
     exitCodeList = {"0:the backup is complete and verified", ClientCommand.NO_SUCH_MASTER},
     footer = {
       "  sentinel backup mymaster backup.rdb",
+      "  sentinel backup mymaster /var/backups/redis --keep 7",
       "  sentinel backup mymaster - | rclone rcat remote:backups/today.rdb"
     })
 public final class BackupCommand extends ClientCommand {
@@ -60,7 +62,7 @@ public final class BackupCommand extends ClientCommand {
       arity = "0..1",
       paramLabel = "FILE",
       hideParamSyntax = true,
-      description = "The file to write, or - for standard output.")
+      description = "The file to write, or - for standard output. With --keep, a directory.")
   private Optional<String> argument = Optional.empty();
 
   @Option(
@@ -69,13 +71,21 @@ public final class BackupCommand extends ClientCommand {
       description = "Take the snapshot from this node, even if it is the master or lags behind.")
   private Optional<String> from = Optional.empty();
 
+  @Option(
+      names = "--keep",
+      paramLabel = "COUNT",
+      description =
+          "Write NAME-DATE-TIME.rdb in the directory, with the time in UTC. Then delete the oldest"
+              + " such files, so that this many remain.")
+  private Optional<Integer> keep = Optional.empty();
+
   @Option(names = "--yes", description = "Replace an existing file without asking.")
   private boolean yes;
 
   @Option(
       names = "--force",
       description =
-          "Replace a file that is no RDB file, or a backup that has keys by one that has none.")
+          "Replace a file that is no RDB file, or let a backup without keys follow one with keys.")
   private boolean force;
 
   @Override
@@ -85,7 +95,8 @@ public final class BackupCommand extends ClientCommand {
     if (files.size() != 1) {
       throw usageError("give one FILE after the master's name");
     }
-    String file = files.get(0);
+    Optional<BackupDirectory> series = keep.map(count -> series(files.get(0), name, count));
+    String file = series.map(s -> s.fileFor(Instant.now()).toString()).orElse(files.get(0));
     boolean isStream = file.equals("-");
     if (isStream && (target.wantsJson() || Terminal.console().isPresent())) {
       throw usageError("with -, redirect standard output to a file or a pipe, and omit --json");
@@ -97,7 +108,7 @@ public final class BackupCommand extends ClientCommand {
     try {
       result =
           path.isPresent()
-              ? save(source, path.get())
+              ? save(source, path.get(), series.flatMap(BackupDirectory::newest).orElse(path.get()))
               : download(source, new FileOutputStream(FileDescriptor.out));
     } catch (UncheckedIOException e) {
       throw cannotWrite(isStream ? "standard output" : file, requireNonNull(e.getCause()));
@@ -105,7 +116,16 @@ public final class BackupCommand extends ClientCommand {
       throw cannotWrite(file, e);
     }
     report(name, source, file, result);
+    series.ifPresent(directory -> directory.keep(keep.orElseThrow(), Path.of(file)));
     return 0;
+  }
+
+  private BackupDirectory series(String directory, String name, int count) {
+    if (count < 1 || !Files.isDirectory(Path.of(directory))) {
+      throw usageError(
+          "--keep needs a COUNT of at least 1, and an existing directory instead of FILE");
+    }
+    return new BackupDirectory(Path.of(directory), name);
   }
 
   private Path destination(String file) {
@@ -117,7 +137,7 @@ public final class BackupCommand extends ClientCommand {
       throw usageError("'" + file + "' is not a regular file: name one, or - for standard output");
     }
     if (!force && BackupFile.kindOf(path) == BackupFile.Kind.FOREIGN) {
-      throw keep(path, "it is not an RDB file");
+      throw kept(path, "it is not an RDB file");
     }
     Terminal.requireConsent("this replaces the file " + TextValidator.visible(file), yes);
     try {
@@ -127,7 +147,7 @@ public final class BackupCommand extends ClientCommand {
     }
   }
 
-  private static CommandFailedException keep(Path path, String why) {
+  private static CommandFailedException kept(Path path, String why) {
     return new CommandFailedException(
         TextValidator.visible(
             "no backup was made, and %s was kept, because %s. Choose another name, or add --force"
@@ -169,7 +189,8 @@ public final class BackupCommand extends ClientCommand {
     }
   }
 
-  private SnapshotDownload.Result save(Endpoint source, Path path) throws IOException {
+  private SnapshotDownload.Result save(Endpoint source, Path path, Path previous)
+      throws IOException {
     AtomicFile file = new AtomicFile(FileOps.DISK, path);
     file.deleteLeftovers();
     Path temporary = FileOps.DISK.createTemporary(path);
@@ -182,8 +203,8 @@ public final class BackupCommand extends ClientCommand {
       // After a loss of data, a scheduled or mistyped backup would destroy the only remedy.
       if (!force
           && result.keys().equals(Optional.of(0L))
-          && BackupFile.kindOf(path) == BackupFile.Kind.WITH_KEYS) {
-        throw keep(path, "it has keys and the group has none");
+          && BackupFile.kindOf(previous) == BackupFile.Kind.WITH_KEYS) {
+        throw kept(previous, "it has keys and the group has none");
       }
       file.replaceWith(temporary);
       return result;
