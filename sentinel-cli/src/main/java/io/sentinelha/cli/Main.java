@@ -6,6 +6,7 @@ import io.sentinelha.cli.base.CommandFailedException;
 import io.sentinelha.cli.control.ClusterCommand;
 import io.sentinelha.cli.control.DiscoveryCommand;
 import io.sentinelha.cli.control.FailoverCommand;
+import io.sentinelha.cli.control.HookCommand;
 import io.sentinelha.cli.control.MonitorCommand;
 import io.sentinelha.cli.control.PauseCommand;
 import io.sentinelha.cli.control.PrestopCommand;
@@ -101,6 +102,7 @@ import picocli.CommandLine.ParseResult;
       SwitchoverCommand.class,
       FailoverCommand.class,
       PrestopCommand.class,
+      HookCommand.class,
       WaitCommand.class,
       PauseCommand.class,
       ResumeCommand.class,

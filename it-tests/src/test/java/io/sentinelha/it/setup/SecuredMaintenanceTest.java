@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.sentinelha.it.Cli;
+import io.sentinelha.it.Product;
 import io.sentinelha.it.Waits;
 import io.sentinelha.it.setup.Machine.Service;
 import io.sentinelha.resp.RespValue;
@@ -127,6 +128,30 @@ final class SecuredMaintenanceTest {
       assertThat(RespClient.elements(values).stream().map(RespClient::text))
           .containsExactly(large, "before", "");
     }
+  }
+
+  @Test
+  void theHooksSwitchOverAndThenStartTheFormerMasterAsAReplica() throws IOException {
+    group.awaitFormed();
+    Machine former = group.master();
+
+    hook(former, "stop");
+    former.kill(Service.REDIS);
+    Machine next = group.master();
+
+    assertThat(RespClient.text(call(next, Service.REDIS, "SET", "key", "1"))).isEqualTo("OK");
+    assertThat(hook(former, "start", "--config=/etc/redis/redis.conf"))
+        .endsWith("replicaof " + next.address() + " 6379");
+    former.start(Service.REDIS);
+    group.awaitFormed();
+  }
+
+  private static String hook(Machine machine, String... arguments) throws IOException {
+    List<String> command = new ArrayList<>(List.of(Product.launcher(), "hook"));
+    command.addAll(List.of(arguments));
+    command.addAll(List.of(NAME, "--node", machine.address() + ":6379"));
+    command.add("--profile=/etc/sentinel-ha/hooks.profile");
+    return machine.run(command.toArray(String[]::new)).strip();
   }
 
   private void changePassword(String user, String... options) throws IOException {

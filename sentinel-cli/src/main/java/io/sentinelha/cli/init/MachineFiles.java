@@ -21,6 +21,8 @@ record MachineFiles(GroupPlan plan, GroupDirectory directory, Host host, Host ma
 
   static final String SCRIPT = "install.sh";
 
+  private static final String HOOKS = "hooks.conf";
+  private static final String HOOK_PROFILE = "hooks.profile";
   private static final String OWN_DIRECTORY = "/etc/sentinel-ha";
 
   /** Each file by its name; the script comes last, and marks the directory as complete. */
@@ -30,6 +32,10 @@ record MachineFiles(GroupPlan plan, GroupDirectory directory, Host host, Host ma
     files.put("sentinel.conf", text(supervisor()));
     if (plan.proxy()) {
       files.put("proxy.conf", text(proxy()));
+    }
+    if (!plan.isBundled()) {
+      files.put(HOOKS, marker() + "\n" + hooks());
+      files.put(HOOK_PROFILE, text(hookProfile()));
     }
     for (String token : List.of(GroupDirectory.ADMIN_TOKEN, GroupDirectory.VIEW_TOKEN)) {
       files.put(token, directory.secret(token) + "\n");
@@ -113,6 +119,27 @@ record MachineFiles(GroupPlan plan, GroupDirectory directory, Host host, Host ma
     return lines;
   }
 
+  /** The systemd drop-in for a Redis or Valkey server. */
+  private String hooks() throws IOException {
+    String arguments =
+        "--master=%s --node \"%s\" --profile %s/%s"
+            .formatted(
+                plan.name(), host.withPort(GroupPlan.SERVER_PORT), OWN_DIRECTORY, HOOK_PROFILE);
+    return resource(HOOKS)
+        .replace("{ARGUMENTS}", arguments)
+        .replace("{SERVER}", plan.server().toString())
+        .replace("{CONFIG}", plan.server().configDirectory() + "/" + plan.server().configName());
+  }
+
+  private List<String> hookProfile() throws IOException {
+    List<String> lines = new ArrayList<>(List.of("supervisors " + plan.supervisors()));
+    lines.addAll(login("user", "password", StandardUser.NODE));
+    if (plan.tls()) {
+      lines.add("cacert ca.crt");
+    }
+    return lines;
+  }
+
   private List<String> listener(int port, String certificates) {
     List<String> lines = new ArrayList<>(List.of("bind * -::*"));
     lines.addAll(ports(port));
@@ -166,8 +193,12 @@ record MachineFiles(GroupPlan plan, GroupDirectory directory, Host host, Host ma
     String settings =
         "marker='%s'\nserver=%s\nis_master=%s"
             .formatted(marker(), plan.server(), host.equals(master));
-    try (InputStream in = requireNonNull(MachineFiles.class.getResourceAsStream(SCRIPT))) {
-      return new String(in.readAllBytes(), UTF_8).replace("# SETTINGS", settings);
+    return resource(SCRIPT).replace("# SETTINGS", settings);
+  }
+
+  private static String resource(String name) throws IOException {
+    try (InputStream in = requireNonNull(MachineFiles.class.getResourceAsStream(name))) {
+      return new String(in.readAllBytes(), UTF_8);
     }
   }
 }

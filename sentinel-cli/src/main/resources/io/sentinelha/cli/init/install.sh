@@ -102,7 +102,7 @@ put_certificates() {
 }
 
 put_configuration() {
-  put sentinel-ha $etc admin-token view-token
+  put sentinel-ha $etc admin-token view-token hooks.profile
   for name in sentinel.conf proxy.conf server.conf; do
     if [ ! -f $name ] || is_installed $etc/$name; then continue; fi
     if [ -f $etc/$name ]; then cp -p $etc/$name $etc/$name.before-init; fi
@@ -120,6 +120,7 @@ put_configuration() {
 
 conf=/etc/$server/$server.conf server_unit=$server-server
 if [ $server = bundled ]; then conf=$etc/server.conf server_unit=sentinel-ha-server; fi
+hooks=/etc/systemd/system/$server_unit.service.d/sentinel-ha.conf
 [ "$(id -u)" = 0 ] || fail "run this as root"
 [ -d $etc ] || fail "$etc is missing: install the package sentinel-ha first"
 if is_installed $etc/installed && is_installed $etc/sentinel.conf; then
@@ -130,6 +131,7 @@ fi
 check_services
 check_server
 rm -f $etc/installed
+if [ -f $hooks ]; then rm $hooks && systemctl daemon-reload; fi
 put_certificates
 put_configuration
 units="$server_unit sentinel-ha"
@@ -139,5 +141,10 @@ for unit in $units; do
   systemctl enable --quiet "$unit"
   systemctl restart "$unit" || fail "$unit did not start: see 'journalctl -u $unit', and then run this again"
 done
+# Only now, because the first machine's server must start before a majority of supervisors runs.
+if [ -f hooks.conf ]; then
+  (umask 022 && install -D -m 644 hooks.conf $hooks)
+  systemctl daemon-reload
+fi
 echo "$marker" >$etc/installed
 echo "Installed. Delete $PWD, which holds secrets."

@@ -25,6 +25,10 @@ public enum StandardUser {
               .collect(joining(" ")),
       ""),
   PEER("", "&* +ping +info +publish +client|setname +sentinel"),
+  NODE(
+      "",
+      "+sentinel|start-role +sentinel|prepare-stop +sentinel|failover +sentinel|sentinels"
+          + " +sentinel|myid"),
   PROXY(
       "&__sentinel__:barrier +ping +info +command +script|load +client|unblock +publish +wait",
       "&* +hello +subscribe +sentinel|proxy +sentinel|myid +sentinel|sentinels +sentinel|master"
