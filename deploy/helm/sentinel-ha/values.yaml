@@ -16,6 +16,9 @@ auth:
   existingSecret: ""
   existingSecretPasswordKey: redis-password
   existingTokenSecret: ""
+  serviceUsers: true
+  existingUsersSecret: ""
+  users: [] # - { name: orders, rules: "~orders:* +@all -@admin", existingSecret: orders-redis }
 
 tls:
   enabled: false
@@ -71,6 +74,14 @@ proxy:
   podAntiAffinityPreset: soft
   nodeSelector: {}
   tolerations: []
+
+backup:
+  enabled: false
+  volume: {} # For example: { persistentVolumeClaim: { claimName: backups } }
+  schedule: "0 3 * * *"
+  keep: 7
+  maxAge: 26h
+  resources: {}
 
 pdb: { create: true, maxUnavailable: 1 }
 

@@ -1,41 +1,23 @@
 #!/bin/bash
-# Restores the master saved by this data pod on supervisors that have lost their state. They accept
-# this only from a peer, so each gets a hello message in the name of the previous one.
-set -eu
+# Restores this pod's record of the master on supervisors that have lost their state. They accept
+# it only from a peer, so each gets a hello in the name of the previous one.
 # shellcheck source=deploy/helm/sentinel-ha/scripts/common.sh
 . "${0%/*}/common.sh"
-read -r epoch master <"$record"
-
-read -r reported < <(ask "${supervisors[0]}" get-master-addr-by-name)
-role=$(call "$reported" 6379 role 2>/dev/null) || true
-if ! same_pod "$reported" "$master" && [[ $role == master* ]] && [ "${1:-}" != --force ]; then
-  echo "$reported is running as the master. Restoring $master would discard its newer writes." \
-    "To keep $reported, delete $record in the waiting pods. To restore $master, add --force." >&2
-  exit 1
-fi
-
-# Returns 0 if the supervisor reports the master; otherwise sends it a hello as a peer.
-remind() {
-  local id
-  read -r reported < <(ask "$1" get-master-addr-by-name) || true
-  if same_pod "$reported" "$master"; then return 0; fi
-  id=$(call "$2" 26379 sentinel myid) &&
-    call "$1" 26379 publish __sentinel__:hello \
-      "$2,26379,$id,$epoch,$MASTER_SET,$master,6379,$epoch" >/dev/null
-  return 1
+read -r epoch master <"$record" || exit
+agrees() {
+  read -r reported <<<"$(sentinel_at "$1" get-master-addr-by-name)"
+  [ "$(short "$reported")" = "$(short "$master")" ]
 }
-
-# The first hello only triggers a DNS lookup of the master, which may take a while to succeed.
+if ! agrees "${supervisors[0]}" && [[ $(call "$reported" 6379 role 2>&1) == master* && $1 != --force ]]; then
+  echo "$reported runs as the master. To keep it, delete $record in the waiting pods. To restore $master, and discard the newer writes, add --force." && exit 1
+fi
 sender=${supervisors[-1]}
 for supervisor in "${supervisors[@]}"; do
-  tries=0
-  until remind "$supervisor" "$sender"; do
-    if ((++tries == 60)); then
-      echo "$supervisor still does not report $master as the master. Check its log for DNS errors." >&2
-      exit 1
-    fi
+  # The first hello only triggers a DNS lookup of the master.
+  until agrees "$supervisor"; do
+    ((++tries < 60)) || { echo "$supervisor still does not report $master. Check its log for DNS errors." && exit 1; }
+    call "$supervisor" 26379 publish __sentinel__:hello "$sender,26379,$(call "$sender" 26379 sentinel myid),$epoch,$MASTER_SET,$master,6379,$epoch" >/dev/null
     sleep 1
   done
-  echo "$supervisor reports $master as the master (epoch $epoch)"
-  sender=$supervisor
+  echo "$supervisor reports $master as the master" && sender=$supervisor
 done

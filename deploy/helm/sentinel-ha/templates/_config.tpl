@@ -1,4 +1,4 @@
-{{/* The configuration files. The start scripts add what differs between pods, and the password. */}}
+{{/* The configuration files. _users.tpl has the lines that differ between pods, and the passwords. */}}
 
 {{/* Takes a list: the root, and the port. */}}
 {{- define "ha.listen" -}}

@@ -7,10 +7,15 @@ component, values (those of the component) and config (its configuration file).
 {{- define "ha.statefulSet" -}}
 {{- $labels := include "ha.labels" (list .root .component) -}}
 {{- $name := include "ha.name" .root -}}
-{{- /* Kubernetes rejects any change to a volume claim template, so an upgrade keeps the size. */ -}}
+{{- $global := .root.Values.global | default dict -}}
 {{- $size := .values.persistence.size -}}
+{{- $class := .values.persistence.storageClass | default $global.storageClass | default $global.defaultStorageClass -}}
+{{- /* Kubernetes rejects any change to a volume claim template, so an upgrade keeps it. */ -}}
 {{- with (lookup "apps/v1" "StatefulSet" .root.Release.Namespace (printf "%s-%s" $name .component)).spec -}}
-{{- range .volumeClaimTemplates }}{{ $size = .spec.resources.requests.storage }}{{ end -}}
+{{- range .volumeClaimTemplates -}}
+{{- $size = .spec.resources.requests.storage -}}
+{{- $class = $.values.persistence.storageClass | default (ternary (.spec.storageClassName | default "-") "" (hasKey .spec "storageClassName")) -}}
+{{- end -}}
 {{- end -}}
 apiVersion: apps/v1
 kind: StatefulSet
@@ -30,8 +35,8 @@ spec:
       spec:
         accessModes: [ReadWriteOnce]
         resources: { requests: { storage: {{ $size }} } }
-        {{- with .values.persistence.storageClass }}
-        storageClassName: {{ . }}
+        {{- with $class }}
+        storageClassName: {{ ternary "" . (eq . "-") | quote }}
         {{- end }}
   {{- end }}
   template: {{- include "ha.pod" . | nindent 4 }}
@@ -82,7 +87,10 @@ spec: {{- include "ha.podBasics" . | nindent 2 }}
 {{- end -}}
 {{- $security := merge $user (dict "runAsNonRoot" true "seccompProfile" (dict "type" "RuntimeDefault")) -}}
 enableServiceLinks: false
-imagePullSecrets: {{ toJson .root.Values.imagePullSecrets }}
+imagePullSecrets:
+  {{- range concat (.root.Values.imagePullSecrets | default list) ((.root.Values.global).imagePullSecrets | default list) }}
+  - {{ ternary (dict "name" .) . (kindIs "string" .) | toJson }}
+  {{- end }}
 nodeSelector: {{ toJson .values.nodeSelector }}
 tolerations: {{ toJson .values.tolerations }}
 securityContext: {{ include "ha.override" (list $security .values.podSecurityContext) }}
@@ -145,7 +153,7 @@ env:
   - { name: ZONE, valueFrom: { fieldRef: { fieldPath: "metadata.labels['topology.kubernetes.io/zone']" } } }
   - { name: OWN_NAME, value: "$(POD).{{ include "ha.domain" .root }}" }
   - { name: MASTER_SET, value: {{ quote .root.Values.sentinel.masterSet }} }
-  {{- include "ha.passwordVariable" (list .root "REDISCLI_AUTH") | nindent 2 }}
+  {{- include "ha.userVariables" (list .root .component) | trim | nindent 2 }}
   {{- range .values.extraEnvVars }}
   - {{ toJson . }}
   {{- end }}

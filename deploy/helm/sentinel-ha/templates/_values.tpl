@@ -36,6 +36,14 @@ app.kubernetes.io/component: {{ . }}
 {{ mul $number (get (dict "s" 1000 "m" 60000 "h" 3600000) $unit | default 1) }}
 {{- end }}
 
+{{- define "ha.supervisors" -}}
+{{- range $i := until (int .Values.sentinel.replicaCount) }}{{ if $i }} {{ end }}{{ include "ha.name" $ }}-sentinel-{{ $i }}.{{ include "ha.domain" $ }}{{ end }}
+{{- end }}
+
+{{- define "ha.isInstalled" -}}
+{{ if lookup "apps/v1" "StatefulSet" .Release.Namespace (printf "%s-redis" (include "ha.name" .)) }}true{{ end }}
+{{- end }}
+
 {{- define "ha.hasProxy" -}}
 {{ if (.Values.proxy).enabled }}true{{ end }}
 {{- end }}
@@ -63,12 +71,24 @@ app.kubernetes.io/component: {{ . }}
 {{ .Values.auth.existingTokenSecret | default (printf "%s-tokens" (include "ha.name" .)) }}
 {{- end }}
 
+{{/* Takes a list: the root, and a repository. One that names a registry keeps it. */}}
+{{- define "ha.repository" -}}
+{{- if not (regexMatch "^([^/]*[.:][^/]*|localhost)/" (last .)) -}}
+{{- with ((first .).Values.global).imageRegistry }}{{ trimSuffix "/" . }}/{{ end -}}
+{{- end -}}
+{{ last . }}
+{{- end }}
+
 {{- define "ha.dataImage" -}}
-image: "{{ .Values.image.repository }}:{{ .Values.image.tag }}"
+image: "{{ include "ha.repository" (list . .Values.image.repository) }}:{{ .Values.image.tag }}"
 imagePullPolicy: {{ .Values.image.pullPolicy }}
 {{- end }}
 
 {{- define "ha.ownImage" -}}
-image: "{{ .Values.sentinel.image.repository }}:{{ .Values.sentinel.image.tag | default .Chart.AppVersion }}"
+{{- $tag := .Values.sentinel.image.tag | default .Chart.AppVersion | toString -}}
+{{- if regexMatch "^(0[.]2|1[.][01])[.][0-9]+$" $tag -}}
+{{- fail (printf "sentinel.image.tag is %s, but this chart's data pods need supervisors of 1.2.0 or later: remove the tag, or raise it" $tag) -}}
+{{- end -}}
+image: "{{ include "ha.repository" (list . .Values.sentinel.image.repository) }}:{{ $tag }}"
 imagePullPolicy: {{ .Values.sentinel.image.pullPolicy }}
 {{- end }}

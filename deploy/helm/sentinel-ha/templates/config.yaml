@@ -6,10 +6,19 @@ metadata:
 data:
   sentinel.conf: | {{- include "ha.sentinelConf" . | nindent 4 }}
   redis.conf: | {{- include "ha.redisConf" . | nindent 4 }}
+  sentinel-pod.conf: | {{- include "ha.sentinelPodConf" . | nindent 4 }}
+  redis-pod.conf: | {{- include "ha.redisPodConf" . | nindent 4 }}
+  {{- if regexFindAll "(?im)^ *appendonly +\\S+" (include "ha.redisConf" .) -1 | last | default "" | lower | contains "yes" }}
+  appendonly: ""
+  {{- end }}
   {{- if include "ha.hasProxy" . }}
+  proxy-pod.conf: |
+    sentinels {{ include "ha.supervisors" . | replace " " ":26379 " }}:26379
+    {{- include "ha.proxyPodConf" . | nindent 4 }}
+    include /config/proxy.conf
   proxy.conf: | {{- include "ha.proxyConf" . | nindent 4 }}
   {{- end }}
   # Not in the pods' environment, so that scaling the supervisors does not restart the data pods.
   supervisors: |
-    {{ range until (int .Values.sentinel.replicaCount) }}{{ $name }}-sentinel-{{ . }}.{{ include "ha.domain" $ }} {{ end }}
+    {{ include "ha.supervisors" . }}
   {{- (.Files.Glob "scripts/*").AsConfig | nindent 2 }}

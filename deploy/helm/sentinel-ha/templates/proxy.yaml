@@ -4,7 +4,7 @@
 {{- range list "nodeSelector" "tolerations" }}
 {{- $_ := set $values . (index $values . | default (index $.Values.sentinel .)) }}
 {{- end }}
-{{- $pod := dict "root" . "component" "proxy" "values" $values "config" (include "ha.proxyConf" .) }}
+{{- $pod := dict "root" . "component" "proxy" "values" $values "config" (print (include "ha.proxyConf" .) (include "ha.proxyPodConf" .)) }}
 apiVersion: apps/v1
 kind: Deployment
 metadata:

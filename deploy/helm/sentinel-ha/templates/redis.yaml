@@ -1,10 +1,5 @@
-{{- $pod := dict "root" . "component" "redis" "values" .Values.replica "config" (include "ha.redisConf" .) }}
+{{- $pod := dict "root" . "component" "redis" "values" .Values.replica "config" (print (include "ha.redisConf" .) (include "ha.redisPodConf" .)) }}
 {{- $isLossless := include "ha.isLossless" . }}
-{{- with (lookup "apps/v1" "StatefulSet" .Release.Namespace (printf "%s-redis" (include "ha.name" .))).spec }}
-{{- if ne (has "/config/start-server.sh" (first .template.spec.containers).command) (not (empty $isLossless)) }}
-{{- fail "writeSafety cannot change between guarded and the other levels, because they run different servers: install a new release, and import the data" }}
-{{- end }}
-{{- end }}
 {{ include "ha.statefulSet" $pod }}
         - name: redis
           ports: [{ name: redis, containerPort: 6379 }]
@@ -31,7 +26,7 @@
           {{- include "ha.container" $pod | nindent 10 }}
         {{- if .Values.metrics.enabled }}
         - name: metrics
-          image: "{{ required "metrics.image is missing: upgrade with --reset-then-reuse-values" (.Values.metrics.image).repository }}:{{ .Values.metrics.image.tag }}"
+          image: "{{ required "metrics.image is missing: upgrade with --reset-then-reuse-values" (.Values.metrics.image).repository | list . | include "ha.repository" }}:{{ .Values.metrics.image.tag }}"
           imagePullPolicy: {{ .Values.metrics.image.pullPolicy }}
           ports: [{ name: metrics, containerPort: 9121 }]
           resources: {{ toJson .Values.metrics.resources }}
@@ -49,4 +44,6 @@
         {{- end }}
         {{- include "ha.sidecars" .Values.replica | nindent 8 }}
       automountServiceAccountToken: false
+      # Process 1 then collects what a timed-out probe leaves behind. Redis would not.
+      shareProcessNamespace: true
       terminationGracePeriodSeconds: 90

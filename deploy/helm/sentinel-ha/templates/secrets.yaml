@@ -19,6 +19,18 @@ data:
   {{ . }}: {{ get $existing . | default (randAlphaNum 48 | b64enc) }}
   {{- end }}
 {{- end }}
+{{- if and (include "ha.usersSecret" .) (not .Values.auth.existingUsersSecret) }}
+{{- $existing := (lookup "v1" "Secret" .Release.Namespace (include "ha.usersSecret" .)).data | default dict }}
+---
+apiVersion: v1
+kind: Secret
+metadata:
+  name: {{ include "ha.usersSecret" . }}
+data:
+  {{- range list "replication" "supervisor" "peer" "proxy" }}
+  {{ . }}: {{ get $existing . | default (randAlphaNum 48 | b64enc) }}
+  {{- end }}
+{{- end }}
 {{- if and (include "ha.tlsSecret" .) (not .Values.tls.existingSecret) }}
 ---
 apiVersion: cert-manager.io/v1
@@ -40,7 +52,8 @@ spec:
     {{- range $component, $values := dict "redis" .Values.replica "sentinel" .Values.sentinel }}
     {{- range until (int $values.replicaCount) }}{{ $services = append $services (print $name "-" $component "-" .) }}{{ end }}
     {{- end }}
-    {{- range $services }}
+    {{- /* The first stock master is known by this name until its first switchover. */}}
+    {{- range append $services (print $name "-redis-0." $name "-headless") }}
     - {{ . }}.{{ include "ha.domain" $ }}
     {{- end }}
     {{- range .Values.tls.certManager.extraDnsNames }}

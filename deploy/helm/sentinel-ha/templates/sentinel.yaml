@@ -1,5 +1,5 @@
 {{- $s := .Values.sentinel }}
-{{- $pod := dict "root" . "component" "sentinel" "values" $s "config" (include "ha.sentinelConf" .) }}
+{{- $pod := dict "root" . "component" "sentinel" "values" $s "config" (print (include "ha.sentinelConf" .) (include "ha.sentinelPodConf" .)) }}
 {{ include "ha.statefulSet" $pod }}
         - name: sentinel
           {{- include "ha.ownImage" . | nindent 10 }}

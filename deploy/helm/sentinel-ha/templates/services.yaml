@@ -31,6 +31,8 @@ kind: Service
 metadata:
   name: {{ $name }}-{{ $component }}-{{ . }}
   labels: {{- include "ha.labels" (list $ "pod") | nindent 4 }}
+  # Argo CD renders without lookups, and would delete it while the pod still switches over.
+  annotations: { argocd.argoproj.io/sync-options: Prune=false, argocd.argoproj.io/compare-options: IgnoreExtraneous }
 spec:
   publishNotReadyAddresses: true
   selector: { statefulset.kubernetes.io/pod-name: {{ $name }}-{{ $component }}-{{ . }} }

@@ -1,223 +1,242 @@
 package io.sentinelha.it.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.sentinelha.it.CheckedCommand;
+import io.sentinelha.it.NamespaceNetwork;
 import io.sentinelha.testkit.SharesCores;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import org.junit.jupiter.api.BeforeEach;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionTimeoutException;
+import org.awaitility.core.ThrowingRunnable;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests the Helm chart's scripts against stubs of the programs that they run. */
+/** Runs the Helm chart's scripts with real servers and supervisors. */
 @SharesCores
 final class ChartScriptsTest {
 
-  private static final Path SCRIPTS =
-      CheckedCommand.ROOT.resolve("deploy/helm/sentinel-ha/scripts");
-
-  private static final String CLI =
+  private static final String VALUES =
       """
-      case "$*" in
-        *"sentinel master"*) printf 'name\\nm\\nconfig-epoch\\n%s\\nquorum\\n2\\n' "$EPOCH" ;;
-        *get-master-addr*)
-          if [ "$(grep -c "^$3 " hellos)" -ge 2 ]; then NAMED=${HEEDED:-pod1}; fi
-          printf '%s\\n6379\\n' "$NAMED" ;;
-        *switchover*) echo "$3" >>switchovers; [ "$(wc -l <switchovers)" -gt 4 ] ;;
-        *"info replication") echo "connected_slaves:$LINKED" ;;
-        *"sentinel replicas"*) cat replicas ;;
-        *"sentinel failover"*) echo forced >&2 ;;
-        *info) printf 'run_id:abc\\r\\nloading:0\\r\\nrole:slave\\r\\nmaster_link_status:up\\r\\n' ;;
-        *myid) echo "id-$3" ;;
-        *role) echo "$ROLE" ;;
-        *publish*) echo "$3 $8" >>"$DATA_DIR/hellos" ;;
-      esac
+      auth:
+        existingUsersSecret: services
+        users: [{name: orders, rules: "~orders:* +@all -@admin", existingSecret: orders}]
+      sentinel: {masterService: {enabled: false}}
       """;
+  private static final String PASSWORD = "a\"b\\c&${POD}";
 
   @TempDir private Path directory;
+  private final NamespaceNetwork network = new NamespaceNetwork();
+  private final List<ChartPod> servers = new ArrayList<>();
+  private final List<ChartPod> supervisors = new ArrayList<>();
 
-  @BeforeEach
-  void standIns() throws IOException {
-    program("valkey-cli", CLI); // The scripts prefer these names to those of Redis.
-    program("valkey-server", "echo started; cat");
-    Files.writeString(directory.resolve("supervisors"), "a b c \n");
-    Files.createFile(directory.resolve("hellos"));
-    Files.createFile(directory.resolve("replicas"));
-    Files.writeString(directory.resolve("redis.conf"), "appendonly yes\n");
-    program("sleep", "[ $1 = 1 ] && kill $PPID; exit 1"); // Ends the script after one attempt.
-  }
-
-  @ParameterizedTest
-  @CsvSource({"'', 0, pod0", "3 pod0, 4, pod1", "3 pod1, 0, pod1"})
-  void aPodStartsInItsAssignedRoleAndRecordsTheMaster(String noted, int epoch, String named)
-      throws IOException {
-    Files.writeString(note(), noted.isEmpty() ? "" : noted + "\n");
-
-    String said = run("start-redis.sh", epoch, named, "");
-
-    assertThat(said).startsWith("started");
-    assertThat(said.contains("replicaof pod1 6379")).isEqualTo(named.equals("pod1"));
-    assertThat(note()).hasContent(epoch + " " + named);
-  }
-
-  @Test
-  void aPodDoesNotBecomeMasterBecauseTheSupervisorsLostTheirState() throws IOException {
-    Files.writeString(note(), "3 pod1\n");
-
-    assertThat(run("start-redis.sh", 0, "pod0", ""))
-        .contains("pod1 was the master in epoch 3", "remind.sh")
-        .doesNotContain("started");
-    assertThat(note()).hasContent("3 pod1");
-  }
-
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      textBlock =
-          """
-          true  | slave        | 2000  | may have later writes
-          true  | slave        | -1000 | started
-          true  | s_down,slave | 0     | started
-          false | slave        | -1000 | forced
-          false | s_down,slave | 0     | has lost its data
-          """)
-  void aRestartedMasterResumesOnlyIfNoReplicaHasMore(
-      boolean hasFiles, String flags, int linkDownMillis, String outcome) throws IOException {
-    if (hasFiles) {
-      Files.createDirectory(directory.resolve("appendonlydir"));
+  private void createPods() throws IOException {
+    network.open();
+    NamespaceNetwork.Host host = network.addHost();
+    Map<String, String> files = Chart.files(Chart.render(directory, VALUES));
+    StringBuilder hosts =
+        new StringBuilder(
+            "127.0.0.1 localhost\n127.0.1.1 cache-redis-0.cache-headless" + ChartPod.DOMAIN + "\n");
+    for (int i = 0; i < 3; i++) {
+      List<String> variables = new ArrayList<>(List.of("ZONE=zone" + i));
+      Stream.of("REDISCLI_AUTH", "REPLICATION_PASSWORD", "SUPERVISOR_PASSWORD", "PEER_PASSWORD")
+          .forEach(name -> variables.add(name + "=" + PASSWORD + name));
+      variables.add("PASSWORD_ORDERS_1C16=" + PASSWORD);
+      servers.add(
+          new ChartPod(
+              directory, host, "cache-redis-" + i, "127.0.1." + (i + 1), files, variables));
+      supervisors.add(
+          new ChartPod(
+              directory, host, "cache-sentinel-" + i, "127.0.2." + (i + 1), files, variables));
     }
-    replica("pod1", flags, "master-link-down-time\n" + linkDownMillis);
-
-    String said = run("start-redis.sh", 1, "pod0", "");
-
-    assertThat(said).contains(outcome);
-    assertThat(said.contains("started")).isEqualTo(outcome.equals("started"));
-    assertThat(said.contains("forced")).isEqualTo(outcome.equals("forced"));
+    pods().forEach(pod -> hosts.append(pod.address + " " + pod.name + ChartPod.DOMAIN + "\n"));
+    Files.writeString(directory.resolve("hosts"), hosts);
   }
 
+  private List<ChartPod> pods() {
+    return Stream.concat(supervisors.stream(), servers.stream()).toList();
+  }
+
+  @AfterEach
+  void removePods() throws IOException {
+    if (!servers.isEmpty()) {
+      pods().forEach(ChartPod::close);
+      network.remove();
+    }
+  }
+
+  private void await(String what, ThrowingRunnable check) throws IOException {
+    try {
+      Awaitility.await(what)
+          .pollInSameThread()
+          .pollInterval(Duration.ofMillis(500))
+          .atMost(Duration.ofMinutes(1))
+          .ignoreExceptions()
+          .untilAsserted(check);
+    } catch (ConditionTimeoutException e) {
+      StringBuilder logs = new StringBuilder(what);
+      for (ChartPod pod : pods()) {
+        logs.append("\n" + pod.name + ":\n" + pod.log());
+      }
+      throw new AssertionError(logs.toString(), e);
+    }
+  }
+
+  private ChartPod readyMaster() throws IOException {
+    await(
+        "all pods are ready",
+        () -> {
+          for (ChartPod pod : servers) {
+            pod.script("ready.sh");
+          }
+        });
+    for (ChartPod pod : servers) {
+      if (pod.call("role").startsWith("master")) {
+        return pod;
+      }
+    }
+    throw new AssertionError("no pod is the master");
+  }
+
+  private String asOrders(ChartPod pod, String command, String key) throws IOException {
+    return pod.run(
+        "env",
+        "REDISCLI_AUTH=" + PASSWORD,
+        "redis-cli",
+        "--user",
+        "orders",
+        "-h",
+        pod.address,
+        command,
+        key);
+  }
+
+  /** One story, because each step needs a group that has been through the earlier ones. */
   @Test
-  void aPodKnowsItsNameFromAnEarlierChart() throws IOException {
-    assertThat(run("start-redis.sh", 1, "pod0.cache-headless", ""))
-        .startsWith("started")
-        .doesNotContain("replicaof");
+  void aGroupKeepsItsDataThroughAStopALostVolumeAndTheLossOfAllSupervisors() throws IOException {
+    createPods();
+    ChartPod first = servers.get(0);
+    writeSnapshot(first);
+    for (ChartPod pod : pods()) {
+      pod.start();
+    }
+    assertThat(readyMaster()).isSameAs(first);
+    assertThat(asOrders(first, "get", "other")).startsWith("NOPERM");
+    assertThat(first.call("client list")).contains("user=replication", "user=supervisor");
+    await(
+        "the zones are known",
+        () -> {
+          readyMaster();
+          assertThat(supervisors.get(2).call("sentinel status"))
+              .contains("6379=zone0", "6379=zone1", "6379=zone2");
+        });
+
+    first.script("hand-over.sh");
+    first.close();
+    ChartPod second = servers.get(servers.get(1).call("role").startsWith("master") ? 1 : 2);
+    assertThat(asOrders(second, "incr", "orders:count")).isEqualTo("2");
+    first.start();
+    assertThat(readyMaster()).isSameAs(second);
+
+    first.call("config set replica-priority 0");
+    await(
+        "the first pod is not eligible",
+        () -> {
+          for (ChartPod supervisor : supervisors) {
+            assertThat(supervisor.call("sentinel replicas mymaster")).contains("slave-priority\n0");
+          }
+        });
+    second.loseVolume();
+    second.start();
+    ChartPod third = readyMaster();
+    assertThat(third).isNotIn(first, second);
+    assertThat(asOrders(second, "get", "orders:count")).isEqualTo("2");
+
+    servers.forEach(ChartPod::close);
+    for (ChartPod supervisor : supervisors) {
+      supervisor.loseVolume();
+    }
+    for (ChartPod pod : pods()) {
+      pod.start();
+    }
+    await(
+        "the first pod refuses to start",
+        () -> assertThat(first.log()).contains("lost their state", third.name));
+    third.script("remind.sh");
+    assertThat(asOrders(readyMaster(), "get", "orders:count")).isEqualTo("2");
   }
 
-  @Test
-  void aSnapshotIsNotIgnoredWhenTheAppendOnlyFileIsTurnedOn() throws IOException {
-    Files.writeString(directory.resolve("dump.rdb"), "REDIS0010");
-
-    run("start-redis.sh", 0, "pod0", "");
-
-    assertThat(directory.resolve("appendonly.aof")).hasContent("REDIS0010");
+  /** The chart turns the append-only file on, which would make the server ignore it. */
+  private static void writeSnapshot(ChartPod pod) throws IOException {
+    pod.run(
+        "sh",
+        "-c",
+        """
+        cd "$DATA_DIR" && unset REDISCLI_AUTH
+        redis-server --port 6390 >/dev/null &
+        until redis-cli -e -p 6390 set orders:count 1; do :; done
+        redis-cli -p 6390 shutdown save && wait
+        """);
   }
 
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      textBlock =
-          """
-          pod0 | slave              | abc | true
-          pod0 | slave,disconnected | abc | false
-          pod0 | s_down,slave       | abc | false
-          pod0 | slave              | old | false
-          pod1 | slave              | abc | false
-          """)
-  void aPodIsReadyOnceTheSupervisorsReachItsProcess(
-      String host, String flags, String runId, boolean isReady) throws IOException {
-    replica(host, flags, "runid\n" + runId);
-
-    assertThat(run("ready.sh", 0, "pod2", "").strip())
-        .isEqualTo(isReady ? "" : "Only 0 of 3 supervisors reach this server in its role.");
-  }
-
-  private void replica(String host, String flags, String more) throws IOException {
-    Files.writeString(
-        directory.resolve("replicas"),
-        String.join(
-            "\n", "name", host, "ip", host, "flags", flags, "slave-priority", "100", more, ""));
-  }
-
-  @Test
-  void aPasswordThatEndsInALineBreakIsNamedAsTheCause() throws IOException {
-    assertThat(run("start-redis.sh", 0, "pod0", " REDISCLI_AUTH='secret\n'"))
-        .contains("The password contains a line break")
-        .doesNotContain("secret", "started");
-  }
-
-  @Test
-  void aMasterDoesNotStopBecauseAnOutdatedSupervisorNamesAnother() throws IOException {
-    assertThat(run("hand-over.sh", 0, "pod1", "master LINKED=0"))
-        .contains("Stopping without a switchover");
-  }
-
-  /** A supervisor accepts a hello only after it has resolved the host name. */
-  @Test
-  void eachSupervisorIsRemindedByAnotherUnlessTheirMasterRuns() throws IOException {
-    Files.writeString(note(), "3 pod1\n");
-
-    assertThat(run("remind.sh", 0, "pod0", "master")).contains("Restoring pod1 would discard");
-    assertThat(directory.resolve("hellos")).isEmptyFile();
-
-    program("sleep", "");
-    assertThat(run("remind.sh", 0, "pod0", "slave")).contains("c reports pod1");
-    assertThat(Files.readAllLines(directory.resolve("hellos")).stream().distinct())
-        .containsExactly(
-            "a c,26379,id-c,3,m,pod1,6379,3",
-            "b a,26379,id-a,3,m,pod1,6379,3",
-            "c b,26379,id-b,3,m,pod1,6379,3");
-  }
-
-  @Test
-  void anIgnoredReminderIsReported() throws IOException {
-    Files.writeString(note(), "3 pod1\n");
-    program("sleep", "");
-
-    assertThat(run("remind.sh", 0, "pod0", "slave HEEDED=pod0"))
-        .contains("a still does not report pod1")
-        .doesNotContain("reports pod1");
-  }
-
-  /** The stub accepts the fifth switchover request. */
-  @ParameterizedTest
-  @CsvSource({"1, 5", "0, 3"})
-  void aMasterTriesToHandOverAsLongAsItHasAReplica(int linked, int orders) throws IOException {
-    program("sleep", "");
-
-    run("hand-over.sh", 0, "pod0", "master LINKED=" + linked);
-
-    assertThat(Files.readAllLines(directory.resolve("switchovers"))).hasSize(orders);
+  private String runWithStub(String variables, String script) throws IOException {
+    Path stub = Files.writeString(directory.resolve("sentinel"), "#!/bin/sh\necho \"$@\"; cat");
+    Files.setPosixFilePermissions(stub, PosixFilePermissions.fromString("rwx------"));
+    for (var file : Chart.files(Chart.render(directory, "{}")).entrySet()) {
+      Files.writeString(directory.resolve(file.getKey()), file.getValue());
+    }
+    return CheckedCommand.run(
+        directory,
+        "sh",
+        "-c",
+        "PATH=$PWD:$PATH CONFIG_DIR=$PWD MASTER_SET=m "
+            + variables
+            + " bash ./"
+            + script
+            + " </dev/null");
   }
 
   @Test
   void aProxyGetsEverySupervisorAndThePasswordOnStandardInput() throws IOException {
-    program("sentinel", "echo \"$@\"; cat");
-
-    assertThat(run("start-proxy.sh", 0, "", " REDISCLI_AUTH='a\"b\\c $d'").lines())
-        .startsWith(
-            "proxy /dev/stdin",
-            "sentinels a:26379 b:26379 c:26379",
-            "sentinel-pass \"a\\\"b\\\\c $d\"",
-            "masterauth \"a\\\"b\\\\c $d\"");
+    assertThat(runWithStub("REDISCLI_AUTH='a\"b\\c $d'", "start-proxy.sh"))
+        .contains(
+            "sentinel-0" + ChartPod.DOMAIN + ":26379 ", "sentinel-2" + ChartPod.DOMAIN + ":26379\n")
+        .contains("sentinel-pass \"a\\\"b\\\\c $d\"", "masterauth \"a\\\"b\\\\c $d\"")
+        .doesNotContain("zone");
   }
 
-  private Path note() {
-    return directory.resolve("last-master");
+  @Test
+  void aPasswordThatEndsInALineBreakIsNamedAsTheCause() {
+    assertThatIOException()
+        .isThrownBy(() -> runWithStub("REDISCLI_AUTH=$(printf 'hid%s\\r' den)", "start-proxy.sh"))
+        .withMessageContaining("REDISCLI_AUTH contains a line break")
+        .withMessageNotContaining("hidden");
   }
 
-  private void program(String name, String text) throws IOException {
-    Path file = Files.writeString(directory.resolve(name), "#!/bin/sh\n" + text + "\n");
-    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
-  }
+  @ParameterizedTest
+  @CsvSource({
+    "restore-latest, restore m m-20260102-030000.rdb --replace",
+    "restore-20260101-030000, restore m m-20260101-030000.rdb --replace",
+    "cache-restore-manual-x, Nothing was restored",
+    "x, Nothing was restored"
+  })
+  void theNameOfARestoreJobSelectsTheBackup(String job, String output) throws IOException {
+    for (String name : List.of("m-20260101-030000", "m-20260102-030000", "n-20260103-030000")) {
+      Files.createFile(directory.resolve(name + ".rdb"));
+    }
 
-  private String run(String script, int epoch, String named, String role) throws IOException {
-    String pod = "PATH=$PWD:$PATH DATA_DIR=$PWD CONFIG_DIR=$PWD MASTER_SET=m OWN_NAME=pod0";
-    String world = " EPOCH=" + epoch + " NAMED=" + named + " ROLE=" + role;
-    return CheckedCommand.run(
-        directory, "sh", "-c", pod + world + " bash \"$0\" || true", "" + SCRIPTS.resolve(script));
+    assertThat(runWithStub("JOB=" + job, "restore.sh m </dev/null || :")).startsWith(output);
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.sentinelha.core.status.StandardUser;
 import io.sentinelha.it.CheckedCommand;
 import io.sentinelha.proxy.ProxyConfig;
 import io.sentinelha.testkit.SharesCores;
@@ -11,14 +12,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Renders the Helm chart with the helm program that the variable HELM names. */
+/** What the Helm chart renders for its values. */
 @SharesCores
 final class ChartValuesTest {
 
@@ -36,6 +37,9 @@ final class ChartValuesTest {
           replica: {podAntiAffinityPreset: required} | podAntiAffinityPreset
           tls: {enabled: true}                       | set tls.existingSecret
           writeSafety: none                          | writeSafety
+          backup: {enabled: true}                    | needs backup.volume
+          sentinel: {image: {tag: 1.1.0}}            | 1.2.0 or later
+          auth: {users: [{name: peer, rules: +get, existingSecret: s}]} | is reserved
           proxy: {replicas: 2}                       | replicas
           proxy: {replicaCount: null}                | --reset-then-reuse-values
           """)
@@ -154,14 +158,84 @@ final class ChartValuesTest {
   }
 
   private String render(String values) throws IOException {
-    Files.writeString(directory.resolve("base.yaml"), "auth: {password: secret}");
-    Files.writeString(directory.resolve("values.yaml"), values);
-    return CheckedCommand.run(
-        directory,
-        Objects.requireNonNull(System.getenv("HELM"), "set HELM, or run bin/test --all"),
-        "template",
-        "cache",
-        CheckedCommand.ROOT.resolve("deploy/helm/sentinel-ha").toString(),
-        "--values=base.yaml,values.yaml");
+    return Chart.render(directory, values);
+  }
+
+  @Test
+  void globalValuesTakeEffectUnlessAValueOfTheChartIsSet() throws IOException {
+    assertThat(
+            render(
+                """
+        global: {imageRegistry: mirror.test, defaultStorageClass: fast, imagePullSecrets: [login]}
+        sentinel: {image: {repository: own.test/sentinel-ha}, persistence: {storageClass: slow}}
+        """))
+        .contains("\"mirror.test/redis:", "\"own.test/sentinel-ha:", "{\"name\":\"login\"}")
+        .contains("storageClassName: \"fast\"", "storageClassName: \"slow\"");
+  }
+
+  @Test
+  void theCertificateCoversTheFirstMaster() throws IOException {
+    assertThat(render("tls: {enabled: true, certManager: {issuerRef: {name: ca}}}"))
+        .contains("- cache-redis-0.cache-headless.default.svc.cluster.local\n");
+  }
+
+  /** Argo CD renders without a cluster, so generated passwords would change at each sync. */
+  @Test
+  void withoutAClusterNoPasswordsAreGenerated() throws IOException {
+    assertThat(render("{}")).doesNotContain("masteruser");
+    String values = "auth: {existingTokenSecret: tokens, existingUsersSecret: services}";
+    assertThat(render(values)).contains("masteruser replication").isEqualTo(render(values));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void theServiceUsersHaveTheStandardRules(boolean isBundled) throws IOException {
+    Map<String, String> files =
+        Chart.files(
+            render(
+                """
+            writeSafety: %s
+            auth: {existingUsersSecret: s, users: [{name: app, rules: +get, existingSecret: s}]}
+            """
+                    .formatted(isBundled ? "lossless" : "guarded")));
+
+    for (StandardUser user :
+        List.of(StandardUser.REPLICATION, StandardUser.SUPERVISOR, StandardUser.PROXY)) {
+      assertThat(files.get("redis-pod.conf"))
+          .contains("}\" " + user.rulesOnDataNodes(isBundled) + "\n");
+    }
+    for (StandardUser user : List.of(StandardUser.PEER, StandardUser.PROXY, StandardUser.APP)) {
+      assertThat(files.get("sentinel-pod.conf"))
+          .contains("}\" " + user.rulesOnSupervisors() + "\n");
+    }
+  }
+
+  @Test
+  void theBackupAlertFiresOnlyWhileNoRecentBackupIsKnown() throws IOException {
+    String chart =
+        render(
+            "{backup: {enabled: true, maxAge: 2h, volume: {emptyDir: {}}}, metrics: {serviceMonitor: {enabled: true}}}");
+    Files.writeString(
+        directory.resolve("rules.yml"), "groups:" + between(chart, "\n  groups:", "\n---"));
+    String labels = "{namespace=\"default\", cronjob=\"cache-backup\"}";
+    Files.writeString(
+        directory.resolve("test.yml"),
+        """
+        rule_files: [rules.yml]
+        tests:
+          - interval: 1m
+            input_series:
+              - { series: 'kube_cronjob_created%1$s', values: 1x400 }
+              - { series: 'kube_cronjob_status_last_successful_time%1$s', values: _x180 10801x220 }
+            promql_expr_test:
+              - { expr: count(ALERTS), eval_time: 1h }
+              - { expr: count(ALERTS), eval_time: 170m, exp_samples: [{ value: 1 }] }
+              - { expr: count(ALERTS), eval_time: 4h }
+              - { expr: count(ALERTS), eval_time: 6h, exp_samples: [{ value: 1 }] }
+        """
+            .formatted(labels));
+
+    assertThat(CheckedCommand.run(directory, "promtool", "test", "rules", "test.yml"))
+        .contains("SUCCESS");
   }
 }

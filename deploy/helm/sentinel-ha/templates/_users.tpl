@@ -1,0 +1,109 @@
+{{/* ACL users, and the lines that the start scripts complete with a pod's variables. */}}
+
+{{/*
+The Secret with the passwords of the service users; empty if the release has none. Helm generates
+it only for a new release, and only if it sees the cluster, where it will find the Secret again.
+*/}}
+{{- define "ha.usersSecret" -}}
+{{- $auth := .Values.auth -}}
+{{- if not (hasKey .Values "usersSecret") -}}
+{{- $own := printf "%s-service-users" (include "ha.name" .) -}}
+{{- $secret := "" -}}
+{{- if not $auth.enabled -}}
+{{- else if $auth.existingUsersSecret -}}
+{{- $secret = $auth.existingUsersSecret -}}
+{{- else if lookup "v1" "Secret" .Release.Namespace $own -}}
+{{- $secret = $own -}}
+{{- else if and $auth.serviceUsers (not (include "ha.hasOwnUsers" .)) (not (include "ha.isInstalled" .)) -}}
+{{- if lookup "v1" "Secret" .Release.Namespace "" }}{{ $secret = $own }}{{ end -}}
+{{- end -}}
+{{- /* Many templates ask, so the lookups are made once. */ -}}
+{{- $_ := set .Values "usersSecret" $secret -}}
+{{- end -}}
+{{ .Values.usersSecret }}
+{{- end }}
+
+{{- define "ha.hasOwnUsers" -}}
+{{- $lines := join "\n" (list .Values.commonConfiguration .Values.sentinel.configuration (.Values.proxy).configuration) -}}
+{{ if regexMatch "(?im)^ *(aclfile|masteruser|user +(replication|supervisor|peer|proxy)|(sentinel +)?(sentinel|auth)-user) " $lines }}true{{ end }}
+{{- end }}
+
+{{/* Takes a user's name. An index would give a running pod's password to another user. */}}
+{{- define "ha.userVariable" -}}
+PASSWORD_{{ regexReplaceAll "\\W" . "_" | upper }}_{{ sha256sum . | trunc 4 | upper }}
+{{- end }}
+
+{{/* Takes a list: the root, and the component. Each gets only the passwords that it needs. */}}
+{{- define "ha.userVariables" -}}
+{{- $root := first . -}}
+{{- $needed := dict "redis" (list "replication" "supervisor" "proxy") "sentinel" (list "supervisor" "peer" "proxy") "proxy" (list "proxy") -}}
+{{- $secret := include "ha.usersSecret" $root -}}
+{{- if not (and $secret (eq (last .) "proxy")) }}
+{{ include "ha.passwordVariable" (list $root "REDISCLI_AUTH") }}
+{{- end }}
+{{- range ternary (get $needed (last .) | default list) list (not (empty $secret)) }}
+- { name: {{ upper . }}_PASSWORD, valueFrom: { secretKeyRef: { name: {{ quote $secret }}, key: {{ . }} } } }
+{{- end }}
+{{- if has (last .) (list "redis" "sentinel") }}
+{{- range $root.Values.auth.users }}
+- name: {{ include "ha.userVariable" .name }}
+  valueFrom: { secretKeyRef: { name: {{ quote .existingSecret }}, key: {{ quote (.existingSecretPasswordKey | default "password") }} } }
+{{- end }}
+{{- end }}
+{{- end }}
+
+{{- define "ha.redisPodConf" -}}
+replica-announce-ip "${OWN_NAME}"
+replicaof "${MASTER}" 6379
+availability-zone "${ZONE}"
+requirepass "${REDISCLI_AUTH}"
+{{- if include "ha.usersSecret" . }}
+masteruser replication
+masterauth "${REPLICATION_PASSWORD}"
+user replication on ">${REPLICATION_PASSWORD}" +psync +replconf +ping
+user supervisor on ">${SUPERVISOR_PASSWORD}" &__sentinel__:hello +ping +info +publish +subscribe +multi +exec +client|setname +client|list +config|get +acl|list +acl|cat +slaveof +client|pause +client|unpause +client|kill +config|set +config|rewrite +script|kill +failover{{ if include "ha.isLossless" . }} +replication{{ end }}
+user proxy on ">${PROXY_PASSWORD}" &__sentinel__:barrier +ping +info +command +script|load +client|unblock +publish +wait
+{{- else }}
+masterauth "${REDISCLI_AUTH}"
+{{- end }}
+{{- $names := list "default" "replication" "supervisor" "peer" "proxy" }}
+{{- range .Values.auth.users }}
+{{- if has .name $names }}{{ fail (printf "auth.users: the name %s is reserved, or listed twice: choose another" .name) }}{{ end }}
+{{- $names = append $names .name }}
+user {{ .name }} on ">{{ printf "${%s}" (include "ha.userVariable" .name) }}" {{ regexReplaceAll "\\s+" (trim .rules) " " }}
+{{- end }}
+{{- end }}
+
+{{/* On a supervisor, an application's user can only look up the master. */}}
+{{- define "ha.sentinelPodConf" -}}
+{{- $master := .Values.sentinel.masterSet -}}
+sentinel announce-ip "${OWN_NAME}"
+sentinel zone "${ZONE}"
+requirepass "${REDISCLI_AUTH}"
+{{- if include "ha.usersSecret" . }}
+sentinel auth-user {{ $master }} supervisor
+sentinel auth-pass {{ $master }} "${SUPERVISOR_PASSWORD}"
+sentinel sentinel-user peer
+sentinel sentinel-pass "${PEER_PASSWORD}"
+user peer on ">${PEER_PASSWORD}" &* +ping +info +publish +client|setname +sentinel
+user proxy on ">${PROXY_PASSWORD}" &* +hello +subscribe +sentinel|proxy +sentinel|myid +sentinel|sentinels +sentinel|master +sentinel|replicas +sentinel|get-master-addr-by-name
+{{- else }}
+sentinel auth-pass {{ $master }} "${REDISCLI_AUTH}"
+{{- end }}
+{{- range .Values.auth.users }}
+user {{ .name }} on ">{{ printf "${%s}" (include "ha.userVariable" .name) }}" &* +ping +hello +client|setname +subscribe +psubscribe +sentinel|get-master-addr-by-name +sentinel|master +sentinel|masters +sentinel|sentinels +sentinel|replicas +sentinel|slaves
+{{- end }}
+{{- end }}
+
+{{- define "ha.proxyPodConf" -}}
+zone "${ZONE}"
+{{- if include "ha.usersSecret" . }}
+sentinel-user proxy
+sentinel-pass "${PROXY_PASSWORD}"
+masteruser proxy
+masterauth "${PROXY_PASSWORD}"
+{{- else }}
+sentinel-pass "${REDISCLI_AUTH}"
+masterauth "${REDISCLI_AUTH}"
+{{- end }}
+{{- end }}
