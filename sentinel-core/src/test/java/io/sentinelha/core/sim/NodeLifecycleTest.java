@@ -51,7 +51,7 @@ final class NodeLifecycleTest extends StockScenario {
                         lifecycle(s, node).start(files == StartupData.EMPTY, waited).kind(),
                         s.master(MASTER).address()))
             .collect(groupingBy(vote -> vote, counting()));
-    return votes.keySet().stream().filter(vote -> votes.get(vote) >= 2).findAny();
+    return votes.keySet().stream().filter(vote -> votes.getOrDefault(vote, 0L) >= 2).findAny();
   }
 
   /** Does what the start scripts do; false if the node still waits after this time. */
