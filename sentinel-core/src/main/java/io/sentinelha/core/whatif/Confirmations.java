@@ -82,6 +82,10 @@ public final class Confirmations {
     return new Confirmations(master, evidence, now, moment);
   }
 
+  long now() {
+    return now;
+  }
+
   public PrimaryView master() {
     return master;
   }

@@ -115,7 +115,9 @@ public record NodeLifecycle(Confirmations group, NodeAddress node) {
         || master().replicas().stream().noneMatch(r -> r.priority() > 0 && !r.isDown())) {
       return NodeAnswer.of(Kind.STOP);
     }
-    return mayProceed || waitedMillis >= SWITCHOVER_DEADLINE_MILLIS
+    // Only the time as the master counts, or two stopping nodes would pass the role back and forth.
+    long asMaster = Math.min(waitedMillis, group.now() - self.get().reportedRoleSince());
+    return mayProceed || asMaster >= SWITCHOVER_DEADLINE_MILLIS
         ? NodeAnswer.of(Kind.SWITCHOVER)
         : tryAgain(verdict.reason());
   }

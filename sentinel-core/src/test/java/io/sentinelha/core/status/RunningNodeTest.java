@@ -62,6 +62,8 @@ final class RunningNodeTest {
 
     assertThat(stop(group, FIRST, 0)).isEqualTo(Kind.STOP);
     assertThat(stop(group, SECOND, 50_000)).isEqualTo(Kind.TRY_AGAIN);
+    assertThat(stop(group, MASTER, 50_000)).as("just promoted").isEqualTo(Kind.TRY_AGAIN);
+    group.set("down-after-milliseconds", "600000").engine.advance(20_000);
     assertThat(stop(group, MASTER, 19_000)).isEqualTo(Kind.TRY_AGAIN);
     assertThat(stop(group, MASTER, 20_000)).isEqualTo(Kind.SWITCHOVER);
   }
