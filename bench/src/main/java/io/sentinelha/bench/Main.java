@@ -4,6 +4,7 @@ import io.sentinelha.bench.proxy.ProxyBench;
 import io.sentinelha.bench.server.FullSyncBench;
 import io.sentinelha.bench.server.MemoryBench;
 import io.sentinelha.bench.server.PromotedBench;
+import io.sentinelha.bench.server.RecoveryBench;
 import io.sentinelha.bench.server.ReplicationBench;
 import io.sentinelha.bench.server.SaveBench;
 import io.sentinelha.bench.server.ServerBench;
@@ -39,6 +40,7 @@ import picocli.CommandLine.Command;
       SaveBench.class,
       ReplicationBench.class,
       FullSyncBench.class,
+      RecoveryBench.class,
       ProxyBench.class,
       CommandLine.HelpCommand.class
     })
