@@ -1,5 +1,7 @@
 package io.sentinelha.server.rdb;
 
+import static io.sentinelha.server.store.packed.LittleEndian.INTS;
+
 import java.util.Arrays;
 
 /**
@@ -11,17 +13,25 @@ import java.util.Arrays;
  */
 final class Lzf {
 
-  private static final int HASH_BITS = 14;
+  private static final int HASH_BITS = 12;
   private static final int MAX_LITERALS = 32;
   private static final int MAX_DISTANCE = 1 << 13;
   private static final int MAX_RUN = 264;
+
+  /** The format allows three bytes, but such a reference saves one at best, and costs time. */
+  private static final int MIN_RUN = Integer.BYTES;
+
+  /** After every two to this power literals in a row, the search takes longer steps. */
+  private static final int SKIP_SHIFT = 5;
+
+  private static final int MAX_STEP = 8;
 
   static final int MAX_TOKEN_BYTES = 1 + MAX_LITERALS;
 
   /** The highest compression ratio: a run of {@link #MAX_RUN} bytes takes three. */
   static final int MAX_RATIO = MAX_RUN / 3;
 
-  /** By hash of three bytes: their last position, plus 1, plus the {@code base} of that call. */
+  /** By hash of four bytes: their last position, plus 1, plus the {@code base} of that call. */
   private final int[] seen = new int[1 << HASH_BITS];
 
   private int base;
@@ -42,56 +52,44 @@ final class Lzf {
     int origin = base - from;
     base += length; // Invalidates this call's entries for the next call without clearing the table.
     int end = from + length;
-    int at = from;
-    int out = 1;
-    int literals = 0;
-    while (at < end) {
-      int run = 0;
-      int distance = 0;
-      if (end - at > 2) {
-        int hash = hash(in, at);
-        int earlier = seen[hash] - 1 - origin;
-        seen[hash] = at + origin + 1;
-        distance = at - earlier;
-        if (earlier >= from && distance <= MAX_DISTANCE && sameThree(in, earlier, at)) {
-          run = runLength(in, earlier, at, end);
-        }
-      }
-      if (run == 0) {
-        if (out >= maxLength) {
-          return 0;
-        }
-        to[out++] = in[at++];
-        literals++;
-        if (literals == MAX_LITERALS) {
-          to[out - literals - 1] = (byte) (literals - 1);
-          literals = 0;
-          out++;
-        }
+    int written = from;
+    int out = 0;
+    for (int at = from; at <= end - MIN_RUN; ) {
+      int word = (int) INTS.get(in, at);
+      int hash = (word * 0x9E3779B1) >>> (32 - HASH_BITS);
+      int earlier = seen[hash] - 1 - origin;
+      seen[hash] = at + origin + 1;
+      if (earlier < from || at - earlier > MAX_DISTANCE || (int) INTS.get(in, earlier) != word) {
+        at += Math.min(MAX_STEP, 1 + ((at - written) >>> SKIP_SHIFT));
         continue;
       }
-      if (literals > 0) {
-        to[out - literals - 1] = (byte) (literals - 1);
-        literals = 0;
-      } else {
-        out--;
-      }
-      if (out + 4 > maxLength) {
+      int run = runLength(in, earlier, at, end);
+      if (literalBytes(at - written) + 3 > maxLength - out) {
         return 0;
       }
-      out = writeRun(to, out, run - 2, distance - 1) + 1;
-      int next = at + run;
-      for (at++; at < next; at++) {
-        if (end - at > 2) {
-          seen[hash(in, at)] = at + origin + 1;
-        }
-      }
+      out = writeLiterals(in, written, at, to, out);
+      out = writeRun(to, out, run - 2, at - earlier - 1);
+      at += run;
+      written = at;
     }
-    if (literals > 0) {
-      to[out - literals - 1] = (byte) (literals - 1);
-      return out;
+    return literalBytes(end - written) > maxLength - out
+        ? 0
+        : writeLiterals(in, written, end, to, out);
+  }
+
+  private static int literalBytes(int count) {
+    return count + (count + MAX_LITERALS - 1) / MAX_LITERALS;
+  }
+
+  private static int writeLiterals(byte[] in, int from, int end, byte[] to, int start) {
+    int out = start;
+    for (int at = from; at < end; at += MAX_LITERALS) {
+      int count = Math.min(MAX_LITERALS, end - at);
+      to[out] = (byte) (count - 1);
+      System.arraycopy(in, at, to, out + 1, count);
+      out += count + 1;
     }
-    return out - 1;
+    return out;
   }
 
   /** The size of an array into which {@link #encode} always fits. */
@@ -124,18 +122,9 @@ final class Lzf {
     return out;
   }
 
-  private static int hash(byte[] in, int at) {
-    int three = ((in[at] & 0xff) << 16) | ((in[at + 1] & 0xff) << 8) | (in[at + 2] & 0xff);
-    return (three * 0x9E3779B1) >>> (32 - HASH_BITS);
-  }
-
-  private static boolean sameThree(byte[] in, int one, int other) {
-    return in[one] == in[other] && in[one + 1] == in[other + 1] && in[one + 2] == in[other + 2];
-  }
-
   private static int runLength(byte[] in, int earlier, int at, int end) {
     int maxLength = Math.min(MAX_RUN, end - at);
-    int run = 3;
+    int run = MIN_RUN;
     while (run < maxLength && in[earlier + run] == in[at + run]) {
       run++;
     }
@@ -193,7 +182,12 @@ final class Lzf {
       if (earlier < 0 || run > size - out) {
         return -1;
       }
-      for (int i = 0; i < run; i++) { // Byte by byte, because source and destination may overlap.
+      if (run <= out - earlier) {
+        System.arraycopy(to, earlier, to, out, run);
+        out += run;
+        continue;
+      }
+      for (int i = 0; i < run; i++) { // Byte by byte, because source and destination overlap.
         to[out++] = to[earlier++];
       }
     }

@@ -1,6 +1,6 @@
 package io.sentinelha.server.rdb;
 
-/** A part of an RDB file other than a plain item, which is delivered without a wrapper. */
+/** A part of an RDB file other than an item. */
 @SuppressWarnings("ArrayRecordComponent") // Never compared with equals.
 public sealed interface RdbEntry {
 
@@ -17,7 +17,4 @@ public sealed interface RdbEntry {
   record SizeHint(long keys) implements RdbEntry {}
 
   record Library(byte[] source) implements RdbEntry {}
-
-  /** An item with its LRU idle time or its LFU counter, each of which may be {@link #UNKNOWN}. */
-  record UsedItem(Object item, long idleSeconds, int frequency) implements RdbEntry {}
 }

@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.sentinelha.server.store.HeapEntry;
 import io.sentinelha.server.store.Items;
+import io.sentinelha.server.store.Keyspace;
+import io.sentinelha.server.store.ReusedArrays;
 import io.sentinelha.server.store.Value;
 import io.sentinelha.server.store.collection.EncodingLimits;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,23 +18,24 @@ import org.slf4j.LoggerFactory;
  */
 public final class RdbReader {
 
-  /** Receives items and {@link RdbEntry} objects in file order, and may keep the list. */
+  /** Receives the batches in file order. */
   @FunctionalInterface
   public interface BatchSink {
-    void accept(List<Object> batch) throws IOException;
+    /** Returns the empty batch to fill next, which may be the same one. */
+    RdbBatch accept(RdbBatch batch) throws IOException;
   }
 
-  private static final int BATCH_SIZE = 256;
   private static final Logger log = LoggerFactory.getLogger(RdbReader.class);
   private static final String MODULE_CHARACTERS =
       "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 
   private final RdbInput in;
   private final RdbValueReader values;
-  private final RdbStringBuffer keyText = new RdbStringBuffer();
-  private final RdbStringBuffer text = new RdbStringBuffer();
+  private final RdbStringBuffer keyText = new RdbStringBuffer(Items.LARGEST_RECORD);
+  private final RdbStringBuffer text = new RdbStringBuffer(Items.LARGEST_RECORD);
 
-  private List<Object> batch = new ArrayList<>(BATCH_SIZE);
+  private final ReusedArrays records = new ReusedArrays();
+  private RdbBatch batch = new RdbBatch();
   private long expireAt = Items.NEVER;
   private long idleSeconds = RdbEntry.UNKNOWN;
   private int frequency = RdbEntry.UNKNOWN;
@@ -52,9 +53,8 @@ public final class RdbReader {
   public void read(BatchSink sink) throws IOException {
     RdbVersion version = RdbVersion.read(in);
     while (true) {
-      if (batch.size() == BATCH_SIZE) {
-        sink.accept(batch);
-        batch = new ArrayList<>(BATCH_SIZE);
+      if (batch.isFull()) {
+        batch = sink.accept(batch);
       }
       int type = in.u8();
       switch (type) {
@@ -100,14 +100,14 @@ public final class RdbReader {
     if (type == RdbTypes.STRING) {
       in.string(keyText);
       in.string(text);
-      add(text.toItem(keyText.slice(), expireAt));
+      add(text.toItem(keyText, expireAt, records));
     } else {
       byte[] key = in.string();
       Value value = values.read(type, version);
       if (value == null) {
         log.warn("skipping an empty key"); // Without its name, which is user data.
       } else {
-        add(new HeapEntry(key, value, expireAt));
+        add(Keyspace.packed(new HeapEntry(key, value, expireAt), records));
       }
     }
     expireAt = Items.NEVER;
@@ -116,8 +116,7 @@ public final class RdbReader {
   }
 
   private void add(Object item) {
-    boolean isPlain = idleSeconds == RdbEntry.UNKNOWN && frequency == RdbEntry.UNKNOWN;
-    batch.add(isPlain ? item : new RdbEntry.UsedItem(item, idleSeconds, frequency));
+    batch.add(item, idleSeconds, frequency);
   }
 
   /** Skips a module's auxiliary data: typed values, terminated by type 0. */

@@ -3,16 +3,20 @@ package io.sentinelha.server.rdb;
 import io.sentinelha.resp.Allocations;
 import io.sentinelha.resp.Slice;
 import io.sentinelha.server.store.Items;
+import java.util.function.IntFunction;
 
 /** A reusable buffer for a string read from an RDB file; valid until the next read into it. */
 final class RdbStringBuffer {
 
-  /** Large enough for keys and for values that are stored inline. */
-  private static final int REUSED_SIZE = 4 << 10;
-
-  private final byte[] reused = new byte[REUSED_SIZE];
-  private byte[] array = reused;
+  private final byte[] reused;
+  private byte[] array;
   private int length;
+
+  /** Strings of up to this size need no allocation. */
+  RdbStringBuffer(int reusedBytes) {
+    reused = new byte[reusedBytes];
+    array = reused;
+  }
 
   Slice slice() {
     return new Slice(array, 0, length);
@@ -20,16 +24,16 @@ final class RdbStringBuffer {
 
   /** Sets the length and returns an array to fill with that many bytes. */
   byte[] reserve(int size) {
-    array = size <= REUSED_SIZE ? reused : Allocations.bytes(size);
+    array = size <= reused.length ? reused : Allocations.bytes(size);
     length = size;
     return array;
   }
 
   /** Makes a string item of the content. A long string is not copied. */
-  Object toItem(Slice key, long expireAt) {
+  Object toItem(RdbStringBuffer key, long expireAt, IntFunction<byte[]> records) {
     return array == reused
-        ? Items.string(key, slice(), expireAt, false)
-        : Items.adoptString(key, array, expireAt, false);
+        ? Items.string(key.array, 0, key.length, array, 0, length, expireAt, false, records)
+        : Items.adoptString(key.slice(), array, expireAt, false);
   }
 
   /** Adopts the array as the content, without copying. */

@@ -6,6 +6,7 @@ import io.sentinelha.server.store.collection.EncodingLimits;
 import io.sentinelha.server.store.collection.HashValue;
 import io.sentinelha.server.store.collection.ListValue;
 import io.sentinelha.server.store.collection.SetValue;
+import io.sentinelha.server.store.collection.ZsetBuilder;
 import io.sentinelha.server.store.collection.ZsetValue;
 import io.sentinelha.server.store.stream.StreamValue;
 import java.io.IOException;
@@ -16,6 +17,9 @@ record RdbValueReader(EncodingLimits limits, RdbInput in) {
 
   /** The name "vectorset" in a module type ID, whose lowest 10 bits are a version. */
   private static final long VECTOR_SET = 0xbde72da2bb1eb400L >>> 10;
+
+  /** A longer member of a sorted set is read into an array of its own. */
+  private static final int MEMBER_BYTES = 256;
 
   /** Reads a non-string value. Returns null for an empty collection. */
   @Nullable Value read(int type, RdbVersion version) throws IOException {
@@ -135,18 +139,20 @@ record RdbValueReader(EncodingLimits limits, RdbInput in) {
   // --- Sorted sets ---
 
   private ZsetValue zset(boolean binary) throws IOException {
-    ZsetValue zset = new ZsetValue(limits);
-    for (long left = in.count(2); left > 0; left--) {
-      byte[] member = in.string();
+    long count = in.count(2);
+    ZsetBuilder zset = new ZsetBuilder(limits, count);
+    RdbStringBuffer member = new RdbStringBuffer(MEMBER_BYTES);
+    for (long left = count; left > 0; left--) {
+      in.string(member);
       double score = binary ? in.f64() : in.oldScore();
       if (Double.isNaN(score)) {
         throw in.corrupt("a score is not a number");
       }
-      if (!zset.put(score, Slice.of(member))) {
+      if (!zset.add(score, member.slice())) {
         throw in.corrupt("duplicate member in a sorted set");
       }
     }
-    return zset;
+    return zset.build();
   }
 
   private ZsetValue zset(CompactValueCursor elements) throws IOException {

@@ -110,6 +110,18 @@ final class KeyTableSegment {
     return equal == 0 ? base : base + 8 + (Long.numberOfTrailingZeros(equal) >>> 3);
   }
 
+  /** Reads what an insert with this hash changes, to bring it into the CPU cache. */
+  long prefetchInsert(long hash) {
+    int bucket = home(hash);
+    int slot = bucket * WIDTH;
+    long[] bits = expiring;
+    return tags[slot]
+        + slots[slot]
+        + slots[slot + WIDTH - 1]
+        + overflowCounts[bucket]
+        + (bits == null ? 0 : bits[slot >>> 6]);
+  }
+
   /** Finds a free slot for this hash; {@link #occupy} must follow. */
   int findFreeSlot(long hash) {
     int bucket = home(hash);

@@ -115,6 +115,15 @@ public final class Keyspace extends BucketTable {
     }
   }
 
+  /**
+   * Packs a small collection into one of the arrays, which any thread may do. The result is good
+   * only for {@link #put}, and for its key, expiry time and access bits.
+   */
+  public static Object packed(HeapEntry entry, IntFunction<byte[]> arrays) {
+    byte[] record = RecordFormat.pack(entry, arrays);
+    return record == null ? entry : record;
+  }
+
   /** Removes the item that was found. */
   public void remove() {
     long old = foundAddress();
@@ -162,7 +171,9 @@ public final class Keyspace extends BucketTable {
 
   private void pack(Open one) {
     byte[] record =
-        entries.find(one.address()) == one.entry() ? RecordFormat.pack(one.entry()) : null;
+        entries.find(one.address()) == one.entry()
+            ? RecordFormat.pack(one.entry(), ReusedArrays.NONE)
+            : null;
     if (record == null) {
       return;
     }
@@ -190,10 +201,6 @@ public final class Keyspace extends BucketTable {
     return seed.hash(key, from, length);
   }
 
-  long hash(Object item) {
-    return Items.hash(item, seed);
-  }
-
   @Override
   int prefetch(long address) {
     if (HeapEntries.isHeapAddress(address)) {
@@ -206,7 +213,7 @@ public final class Keyspace extends BucketTable {
 
   @Override
   long hashAt(long address) {
-    return hash(stored(address));
+    return Items.hash(stored(address), seed);
   }
 
   @Override

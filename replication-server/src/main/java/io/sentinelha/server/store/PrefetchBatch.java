@@ -1,7 +1,6 @@
 package io.sentinelha.server.store;
 
 import java.util.Arrays;
-import java.util.List;
 
 /**
  * Prefetches the memory that a batch of upcoming key lookups will need. One lookup in a large table
@@ -54,30 +53,17 @@ public final class PrefetchBatch {
             starts[last - 1] + lengths[last]);
   }
 
-  /**
-   * Prefetches for the keys of these items.
-   *
-   * @param items elements that are not items are skipped
-   * @param to at most {@code from} plus {@link #CAPACITY}
-   */
-  public void prefetch(Keyspace table, List<Object> items, int from, int to) {
-    if (!isUseful(table)) {
-      return;
+  /** Like {@link #prefetch}, for keys that are about to be inserted. */
+  public void prefetchInserts(Keyspace table, byte[] bytes) {
+    for (int i = 0; i < count; i++) {
+      hashes[i] = table.hash(bytes, starts[i], lengths[i]);
     }
     long sum = seen;
-    int found = 0;
-    for (int i = from; i < to; i++) {
-      if (items.get(i) instanceof byte[] || items.get(i) instanceof HeapEntry) {
-        long hash = table.hash(items.get(i));
-        hashes[found++] = hash;
-        sum += table.segment(hash).size;
-      }
-    }
-    for (int i = 0; i < found; i++) {
-      KeyTableSegment segment = table.segment(hashes[i]);
-      sum += segment.address(segment.likelySlot(hashes[i]));
+    for (int i = 0; i < count; i++) {
+      sum += table.segment(hashes[i]).prefetchInsert(hashes[i]);
     }
     seen = sum;
+    count = 0;
   }
 
   /** Prefetches for the added keys, which lie in {@code bytes}, and clears the batch. */

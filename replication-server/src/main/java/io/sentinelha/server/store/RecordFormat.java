@@ -5,6 +5,7 @@ import static io.sentinelha.server.store.packed.LittleEndian.LONGS;
 
 import io.sentinelha.server.store.arena.Arena;
 import java.nio.ByteBuffer;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -120,12 +121,12 @@ final class RecordFormat {
   }
 
   /** Null if the value is too large, or of a kind that is never packed. */
-  static byte @Nullable [] pack(HeapEntry entry) {
+  static byte @Nullable [] pack(HeapEntry entry, IntFunction<byte[]> arrays) {
     long length = packedLength(entry);
     if (length > Arena.LARGEST) {
       return null;
     }
-    byte[] record = new byte[(int) length];
+    byte[] record = arrays.apply((int) length);
     entry
         .value()
         .pack(record, begin(record, PACKED, entry.key, 0, entry.key.length, entry.expireAt()));

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.fail;
 
 import io.sentinelha.resp.Slice;
 import io.sentinelha.server.rdb.Crc64;
+import io.sentinelha.server.rdb.RdbBatch;
 import io.sentinelha.server.rdb.RdbBuilder;
 import io.sentinelha.server.rdb.RdbInput;
 import io.sentinelha.server.rdb.RdbReader;
@@ -72,7 +73,7 @@ final class DamageTest {
       InputStream stream = new ByteArrayInputStream(bad);
       RdbInput in = RdbInput.of(stream, known ? bad.length : Long.MAX_VALUE);
       try {
-        new RdbReader(in, forms).read(batch -> {});
+        new RdbReader(in, forms).read(RdbBatch::clear);
         loaded++;
       } catch (IOException e) {
         assertThat(e).hasMessageContaining(" at offset ");

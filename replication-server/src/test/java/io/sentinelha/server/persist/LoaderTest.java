@@ -12,6 +12,7 @@ import io.sentinelha.server.keyspace.FunctionSources;
 import io.sentinelha.server.persist.load.LoadListener;
 import io.sentinelha.server.persist.load.LoadProgress;
 import io.sentinelha.server.persist.load.RdbKeyInserter;
+import io.sentinelha.server.rdb.RdbBatch;
 import io.sentinelha.server.rdb.RdbEntry;
 import io.sentinelha.server.store.Items;
 import java.io.IOException;
@@ -40,10 +41,18 @@ final class LoaderTest {
     return Items.string(text, text, Items.NEVER, false);
   }
 
+  private static RdbBatch batchOf(Object... content) {
+    RdbBatch batch = new RdbBatch();
+    for (Object each : content) {
+      batch.add(each, RdbEntry.UNKNOWN, RdbEntry.UNKNOWN);
+    }
+    return batch;
+  }
+
   @Test
   void sizeHintsCannotExhaustMemory() throws IOException {
     for (int i = 0; i < aside.size(); i++) {
-      loader.applyBatch(List.of(new RdbEntry.Select(i), new RdbEntry.SizeHint(Long.MAX_VALUE)));
+      loader.applyBatch(batchOf(new RdbEntry.Select(i), new RdbEntry.SizeHint(Long.MAX_VALUE)));
     }
     assertThat(aside.stream().mapToLong(db -> db.keys().memory()).sum()).isLessThan(MOST_BYTES);
   }
@@ -52,7 +61,7 @@ final class LoaderTest {
   void replacedDataIsReleased() throws IOException {
     Database served = engine.databases().get(0);
     served.keys().put(item("old"));
-    loader.applyBatch(List.of(item("new")));
+    loader.applyBatch(batchOf(item("new")));
 
     engine.replace(aside);
 

@@ -37,7 +37,7 @@ final class ModuleDataTest {
     new RdbReader(
             RdbInput.of(new ByteArrayInputStream(file), file.length),
             new EncodingLimits(new SplittableRandom(1)))
-        .read(batch -> {});
+        .read(RdbBatch::clear);
 
     logger.detachAppender(lines);
     logger.setLevel(null);

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.sentinelha.server.rdb.RdbBatch;
 import io.sentinelha.server.rdb.RdbInput;
 import io.sentinelha.server.rdb.RdbReader;
 import io.sentinelha.server.store.collection.EncodingLimits;
@@ -81,7 +82,7 @@ final class NewerDumpTest {
 
   private static void read(InputStream dump) throws IOException {
     new RdbReader(RdbInput.of(dump, Long.MAX_VALUE), new EncodingLimits(new SplittableRandom(1)))
-        .read(batch -> {});
+        .read(RdbBatch::clear);
   }
 
   private static void copy(String file, Path folder) throws IOException {

@@ -6,6 +6,8 @@ import io.sentinelha.resp.RequestReader;
 import io.sentinelha.resp.server.CommandServer;
 import io.sentinelha.resp.server.ServerClient;
 import io.sentinelha.server.engine.DataEngine;
+import io.sentinelha.server.keyspace.DataSession;
+import io.sentinelha.server.keyspace.KeyPrefetcher;
 import io.sentinelha.server.persist.file.AofPositionMarks;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -40,6 +42,8 @@ public final class AofCommandLoader implements IncrementalFileLoader {
   private final long size;
   private final AofReplayer replay;
   private final RequestReader reader = new RequestReader();
+  private final KeyPrefetcher prefetcher = new KeyPrefetcher();
+  private long prefetchedUpTo;
   private byte[] buffer = new byte[CHUNK];
   private int at;
   private int end;
@@ -105,6 +109,9 @@ public final class AofCommandLoader implements IncrementalFileLoader {
   /** Runs buffered commands or reads more. Returns false at the end of the file. */
   private boolean runSome() throws IOException {
     for (int i = 0; i < 64 && at < end; i++) {
+      if (offset + at >= prefetchedUpTo && buffer[at] == '*') {
+        prefetchedUpTo = offset + prefetcher.prefetch(DataSession.of(client).db(), buffer, at, end);
+      }
       int next = buffer[at] == '#' ? comment() : command();
       if (next < 0) {
         return fill();

@@ -93,6 +93,7 @@ public final class FullSyncLoad {
           loader.applyBatch(batch);
           progress.read(input.offset());
           yielder.yieldIfDue();
+          return batch.clear();
         };
 
     try (in) {

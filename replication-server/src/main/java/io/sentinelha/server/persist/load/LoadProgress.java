@@ -34,8 +34,8 @@ public final class LoadProgress {
     read = bytes;
   }
 
-  void loaded() {
-    keysLoaded.incrementAndGet();
+  void loaded(int keys) {
+    keysLoaded.addAndGet(keys);
   }
 
   void expired() {

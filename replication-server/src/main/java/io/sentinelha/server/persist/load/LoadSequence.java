@@ -35,8 +35,9 @@ public final class LoadSequence {
     server.updateTime();
     IOException failure = null;
     boolean finished = true;
+    long endNanos = server.clock().nanos() + SLICE_NANOS;
     try {
-      finished = step(server.clock().nanos() + SLICE_NANOS);
+      finished = step(endNanos);
     } catch (IOException e) {
       failure = e;
     } catch (RuntimeException | OutOfMemoryError e) {
@@ -46,7 +47,8 @@ public final class LoadSequence {
       cancel();
       onEnd.accept(failure);
     } else {
-      server.scheduler().after(IDLE_MILLIS, () -> slice(onEnd));
+      boolean waitsForReader = server.clock().nanos() < endNanos;
+      server.scheduler().after(waitsForReader ? IDLE_MILLIS : 0, () -> slice(onEnd));
     }
   }
 

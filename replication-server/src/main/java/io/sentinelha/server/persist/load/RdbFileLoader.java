@@ -2,15 +2,18 @@ package io.sentinelha.server.persist.load;
 
 import io.sentinelha.resp.server.loop.ServerClock;
 import io.sentinelha.server.engine.DataEngine;
+import io.sentinelha.server.rdb.RdbBatch;
 import io.sentinelha.server.rdb.RdbInput;
 import io.sentinelha.server.rdb.RdbReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
+import java.util.Objects;
+import java.util.Queue;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +28,8 @@ public final class RdbFileLoader implements IncrementalFileLoader {
   private final ServerClock clock;
   private final RdbInput input;
   private final RdbKeyInserter loader;
-  private final BlockingQueue<List<Object>> queue = new ArrayBlockingQueue<>(BATCHES);
+  private final BlockingQueue<RdbBatch> queue = new ArrayBlockingQueue<>(BATCHES);
+  private final Queue<RdbBatch> spare = new ConcurrentLinkedQueue<>();
   private volatile boolean cancelled;
   private volatile boolean complete;
   private volatile @Nullable Throwable failure;
@@ -43,6 +47,7 @@ public final class RdbFileLoader implements IncrementalFileLoader {
         batch -> {
           enqueue(batch);
           progress.read(input.offset());
+          return Objects.requireNonNullElseGet(spare.poll(), RdbBatch::new);
         };
     helper.execute(() -> read(in, reader, sink));
   }
@@ -61,7 +66,7 @@ public final class RdbFileLoader implements IncrementalFileLoader {
     }
   }
 
-  private void enqueue(List<Object> batch) throws IOException {
+  private void enqueue(RdbBatch batch) throws IOException {
     if (cancelled) {
       throw new IOException("loading was cancelled");
     }
@@ -78,10 +83,11 @@ public final class RdbFileLoader implements IncrementalFileLoader {
     do {
       boolean wasComplete = complete;
       Throwable wasFailure = failure;
-      List<Object> batch = queue.poll();
+      RdbBatch batch = queue.poll();
       if (batch != null) {
         LoadMemory.FILES.require(0);
         loader.applyBatch(batch);
+        spare.add(batch.clear());
         continue;
       }
       if (wasFailure != null) {

@@ -5,9 +5,11 @@ import io.sentinelha.server.engine.DataEngine;
 import io.sentinelha.server.keyspace.Database;
 import io.sentinelha.server.keyspace.FunctionSources;
 import io.sentinelha.server.persist.snapshot.KeyDelay;
+import io.sentinelha.server.rdb.RdbBatch;
 import io.sentinelha.server.rdb.RdbEntry;
 import io.sentinelha.server.store.Items;
 import io.sentinelha.server.store.PrefetchBatch;
+import io.sentinelha.server.store.ReusedArrays;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -47,7 +49,12 @@ public final class RdbKeyInserter {
   private final LoadListener listener;
   private final Map<String, String> auxFields = new LinkedHashMap<>();
   private long expected;
+
+  /** The keys of the current batch so far. */
+  private int inserted;
+
   private final PrefetchBatch prefetch = new PrefetchBatch();
+  private final ReusedArrays records = new ReusedArrays();
   private Database database;
 
   /**
@@ -116,29 +123,29 @@ public final class RdbKeyInserter {
     Items.access(item, engine.accessClock().loaded(idleSeconds, frequency, millis));
     database.keys().put(item);
     database.keys().packAll();
-    progress.loaded();
+    inserted++;
   }
 
   /** Applies one batch from {@link RdbReader}. */
-  public void applyBatch(List<Object> batch) throws IOException {
+  public void applyBatch(RdbBatch batch) throws IOException {
     KeyDelay.sleep(delayMicros * batch.size(), () -> !progress.isActive());
     for (int i = 0; i < batch.size(); i++) {
       if (i % PrefetchBatch.CAPACITY == 0) {
-        prefetch.prefetch(
-            database.keys(), batch, i, Math.min(batch.size(), i + PrefetchBatch.CAPACITY));
+        batch.prefetch(i, prefetch, database.keys());
       }
-      if (batch.get(i) instanceof RdbEntry entry) {
+      Object item = batch.get(i, records);
+      if (item instanceof RdbEntry entry) {
         apply(entry);
       } else {
-        insert(batch.get(i), RdbEntry.UNKNOWN, RdbEntry.UNKNOWN);
+        insert(item, batch.idleSeconds(i), batch.frequency(i));
       }
     }
+    progress.loaded(inserted);
+    inserted = 0;
   }
 
   private void apply(RdbEntry entry) throws IOException {
-    if (entry instanceof RdbEntry.UsedItem used) {
-      insert(used.item(), used.idleSeconds(), used.frequency());
-    } else if (entry instanceof RdbEntry.Select select) {
+    if (entry instanceof RdbEntry.Select select) {
       select(select.database());
     } else if (entry instanceof RdbEntry.SizeHint hint) {
       presize(hint.keys());

@@ -28,6 +28,12 @@ final class CollectionTable {
   /** Sibling segments with fewer items in total are merged. */
   private static final int SPARSE = TableSegment.MAX_SLOTS / 4;
 
+  /** With this many items on average, nearly every segment has been split. */
+  private static final int OVERFULL = TableSegment.MAX_SLOTS / 8 * 7;
+
+  /** An expected size comes from an untrusted file, so it reserves 1.6 MB at most. */
+  private static final int MAX_PRESIZE_DEPTH = 8;
+
   private final ItemLayout layout;
   private final SipHash seed;
   private TableSegment[] directory;
@@ -41,10 +47,23 @@ final class CollectionTable {
   private long bytes;
 
   CollectionTable(ItemLayout layout, SipHash seed) {
+    this(layout, seed, 0);
+  }
+
+  /** Starts with the segments that this many items would certainly split the table into. */
+  CollectionTable(ItemLayout layout, SipHash seed, long expectedItems) {
     this.layout = layout;
     this.seed = seed;
-    this.directory = new TableSegment[] {new TableSegment(0, 0, TableSegment.MIN_SLOTS)};
-    this.bytes = memory(directory[0]);
+    while (depth < MAX_PRESIZE_DEPTH && (long) OVERFULL << depth <= expectedItems) {
+      depth++;
+    }
+    directory = new TableSegment[1 << depth];
+    int slots = depth == 0 ? TableSegment.MIN_SLOTS : TableSegment.MAX_SLOTS;
+    for (int i = 0; i < directory.length; i++) {
+      directory[i] = new TableSegment(depth, 0, slots);
+      Allocations.count(memory(directory[i]));
+      bytes += memory(directory[i]);
+    }
   }
 
   private CollectionTable(CollectionTable other) {
@@ -113,6 +132,20 @@ final class CollectionTable {
       return null;
     }
     return replace(part, slot, item);
+  }
+
+  /** Stores an item if its key is new. Otherwise returns the item that has the key. */
+  byte @Nullable [] putIfAbsent(byte[] item) {
+    int start = layout.keyStart(item);
+    int length = layout.keyLength(item);
+    int hash = hash(item, start, length);
+    TableSegment part = directory[index(hash)];
+    int slot = part.find(layout, hash, item, start, length);
+    if (slot != TableSegment.NONE) {
+      return part.items[slot];
+    }
+    add(writable(hash), hash, item);
+    return null;
   }
 
   /**

@@ -62,18 +62,21 @@ public final class HashValue implements Value {
     }
     HashValue hash = new HashValue(limits, listpack);
     boolean fits = hash.size() <= limits.hashEntries;
-    CollectionTable seen = new CollectionTable(ItemLayout.PAIR, limits.hash);
+    NameFilter names = new NameFilter(hash.size());
+    boolean mayRepeat = false;
     for (Cursor at = hash.cursor(); at.next(); ) {
       fits &= at.name.length() <= limits.hashValue && at.value.length() <= limits.hashValue;
-      if (seen.put(pair(at.name, at.value)) != null) {
-        throw new IllegalArgumentException("duplicate field");
-      }
+      mayRepeat = mayRepeat || !names.add(at.name);
     }
-    if (!fits) {
-      hash.packed = null;
-      hash.table = seen;
+    if (fits && !mayRepeat) {
+      return hash;
     }
-    return hash;
+    HashValue large = new HashValue(limits, listpack);
+    large.unpack();
+    if (large.size() != hash.size()) {
+      throw new IllegalArgumentException("duplicate field");
+    }
+    return fits ? hash : large;
   }
 
   private static byte[] pair(ElementView name, ElementView value) {

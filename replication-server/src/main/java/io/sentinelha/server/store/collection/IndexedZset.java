@@ -18,7 +18,7 @@ final class IndexedZset {
     this(new CollectionTable(ItemLayout.SCORED, hash), new RankTree());
   }
 
-  private IndexedZset(CollectionTable table, RankTree ranking) {
+  IndexedZset(CollectionTable table, RankTree ranking) {
     this.table = table;
     this.ranking = ranking;
   }
@@ -45,15 +45,15 @@ final class IndexedZset {
   }
 
   boolean put(double score, byte[] member, int from, int length) {
-    byte[] there = table.find(member, from, length);
+    byte[] item = ItemLayout.scored(score, member, from, length);
+    byte[] there = table.putIfAbsent(item);
     if (there != null) {
       if (ItemLayout.score(there) == score) {
         return false;
       }
       ranking.remove(there);
+      table.put(item);
     }
-    byte[] item = ItemLayout.scored(score, member, from, length);
-    table.put(item);
     ranking.add(item);
     return there == null;
   }

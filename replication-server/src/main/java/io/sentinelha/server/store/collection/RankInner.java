@@ -1,6 +1,7 @@
 package io.sentinelha.server.store.collection;
 
 import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** An inner node of a {@link RankTree}: ordered children, each but the first with a lower bound. */
@@ -26,6 +27,13 @@ final class RankInner extends RankNode {
     RankInner inner = new RankInner(epoch);
     inner.put(0, left);
     inner.put(1, right);
+    return inner;
+  }
+
+  /** The parent of ascending nodes. */
+  static RankInner of(List<RankNode> children) {
+    RankInner inner = new RankInner(0);
+    children.forEach(child -> inner.put(inner.size, child));
     return inner;
   }
 

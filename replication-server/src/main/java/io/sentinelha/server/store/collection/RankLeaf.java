@@ -31,6 +31,18 @@ final class RankLeaf extends RankNode {
     this.slots = slots;
   }
 
+  /** A leaf of the ascending items from an index on. */
+  static RankLeaf of(byte[][] sorted, int from) {
+    RankLeaf leaf = new RankLeaf(0, MAX_SIZE);
+    leaf.size = sorted.length - from;
+    leaf.count = leaf.size;
+    System.arraycopy(sorted, from, leaf.items, 0, leaf.size);
+    for (int i = 0; i < leaf.size; i++) {
+      leaf.scores[i] = ItemLayout.score(sorted[from + i]);
+    }
+    return leaf;
+  }
+
   /** Extends the slot array with new free slots. */
   private static byte[] numbered(byte[] slots, int capacity) {
     byte[] all = Arrays.copyOf(slots, capacity);

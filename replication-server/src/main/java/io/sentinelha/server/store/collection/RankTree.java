@@ -1,5 +1,8 @@
 package io.sentinelha.server.store.collection;
 
+import java.util.ArrayList;
+import java.util.List;
+
 /**
  * An order-statistic B+ tree that sorts the members of a large sorted set by score, then by bytes.
  * It shares its {@link ItemLayout#SCORED} items with a {@link CollectionTable}. Copies are
@@ -12,6 +15,25 @@ final class RankTree {
 
   private RankNode root = new RankLeaf(0);
   private int epoch;
+
+  /** A tree over ascending leaves, of which there must be one. */
+  static RankTree of(List<RankNode> leaves) {
+    List<RankNode> level = leaves;
+    while (level.size() > 1) {
+      long nodes = level.size();
+      long count = (nodes + RankNode.MAX_SIZE - 1) / RankNode.MAX_SIZE;
+      List<RankNode> parents = new ArrayList<>();
+      for (int i = 0; i < count; i++) {
+        parents.add(
+            RankInner.of(
+                level.subList((int) (nodes * i / count), (int) (nodes * (i + 1) / count))));
+      }
+      level = parents;
+    }
+    RankTree tree = new RankTree();
+    tree.root = level.get(0);
+    return tree;
+  }
 
   RankTree copy() {
     RankTree copy = new RankTree();

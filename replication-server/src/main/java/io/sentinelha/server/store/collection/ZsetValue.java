@@ -136,6 +136,11 @@ public final class ZsetValue implements Value {
     if (large.size() != small.size()) {
       throw new IllegalStateException(small.size() + " members became " + large.size());
     }
+    adopt(large);
+  }
+
+  /** Replaces the content. */
+  void adopt(IndexedZset large) {
     indexed = large;
     packed = null;
     shared = false;
