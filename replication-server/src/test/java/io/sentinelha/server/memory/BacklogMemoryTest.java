@@ -32,6 +32,14 @@ final class BacklogMemoryTest {
     }
   }
 
+  @Test
+  void theDefaultBacklogIsAnEighthOfTheLargestDataSet() throws IOException {
+    try (ForkedServer server = SmallServer.start(64, directory);
+        RawClient client = new RawClient(server.port(), SmallServer.PATIENCE)) {
+      assertThat(Long.parseLong(client.info("repl_backlog_size"))).isEqualTo(6 << 20);
+    }
+  }
+
   /** Writes more than the heap holds, to this many keys. */
   private static void write(RawClient client, int keys) throws IOException {
     String value = "x".repeat(20_000);

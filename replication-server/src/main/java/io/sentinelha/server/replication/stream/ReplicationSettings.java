@@ -4,6 +4,7 @@ import io.sentinelha.resp.config.BoolSetting;
 import io.sentinelha.resp.config.LongSetting;
 import io.sentinelha.resp.config.Setting;
 import io.sentinelha.resp.config.TextSetting;
+import io.sentinelha.resp.server.loop.MemoryShares;
 import io.sentinelha.server.engine.DataCommandRegistry;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,12 +14,19 @@ public final class ReplicationSettings {
 
   private static final long MAX = Integer.MAX_VALUE;
 
+  private static final long MAX_DEFAULT_BACKLOG_MB = 128;
+
   private final List<Setting> all = new ArrayList<>();
 
   // --- As a master ---
 
   public final LongSetting backlogSize =
-      add(LongSetting.memory("repl-backlog-size", 1 << 20, 1, Long.MAX_VALUE));
+      add(
+          LongSetting.memory(
+              "repl-backlog-size",
+              defaultBacklogBytes(MemoryShares.ofProcess()),
+              1,
+              Long.MAX_VALUE));
 
   /** In seconds; 0 keeps the backlog forever. */
   public final LongSetting backlogTtl =
@@ -95,6 +103,14 @@ public final class ReplicationSettings {
     announcePort.alias("slave-announce-port");
     readOnly.alias("slave-read-only");
     serveStale.alias("slave-serve-stale-data");
+  }
+
+  /**
+   * Redis's 1 MB lasts a fraction of a second under load, so nearly every restart would need a full
+   * sync. The backlog takes its memory only as writes arrive, and gives way to the data.
+   */
+  private static long defaultBacklogBytes(MemoryShares shares) {
+    return Math.max(1, Math.min((shares.dataset() / 8) >> 20, MAX_DEFAULT_BACKLOG_MB)) << 20;
   }
 
   private <S extends Setting> S add(S setting) {
