@@ -252,6 +252,7 @@ final class DataFileLoader {
     if (!Files.exists(path)) {
       throw new IOException(path + ": the AOF manifest lists this file, but it does not exist");
     }
+    progress.beginFile(Files.size(path));
     boolean mayTruncate = isLast && settings.loadTruncated.value();
     if (!isRdb(path)) {
       return new AofCommandLoader(engine, client, path, 0, mayTruncate, progress, marks);

@@ -105,6 +105,7 @@ public final class Persistence implements CommandFamily {
         .debug("reload", loader::reload)
         .debug("loadaof", loader::loadAof)
         .info("Persistence", this::info)
+        .cron(this::logProgress)
         .cron(saves::cron)
         .cron(rewrites::cron)
         .cron(aof::flush)
@@ -423,6 +424,13 @@ public final class Persistence implements CommandFamily {
       return SHUTDOWN_FAILED;
     }
     return saves.beforeShutdown(options) ? null : SHUTDOWN_FAILED;
+  }
+
+  private void logProgress() {
+    loader.progress().logIfDue("Loading", engine.now());
+    if (syncProgress != null) {
+      syncProgress.logIfDue("MASTER <-> REPLICA sync", engine.now());
+    }
   }
 
   private void info(InfoText line) {

@@ -179,6 +179,13 @@ final class ReplicaFindings {
                   + "the master's now")
           .withCommand(replicaOf(facts, replica.address(), to));
     }
+    Optional<String> progress = LoadingProgress.of(replica);
+    if (progress.isPresent()) {
+      return Finding.warning(
+          "replica-unlinked",
+          "replica " + replica.address() + " " + progress.get(),
+          "wait; if it keeps starting over, check its log and the master's");
+    }
     if (Confirmations.awaitsTerm(master.node())) {
       return Finding.warning(
           "replica-unlinked",

@@ -99,11 +99,14 @@ record WriteFindings(
   }
 
   private Optional<Finding> loading() {
-    String text = "the master refuses writes: it is loading its data from disk";
-    return node.isLoading()
-        ? Optional.of(
-            Finding.critical("loading", text, "wait; INFO persistence shows the progress"))
-        : Optional.empty();
+    return LoadingProgress.of(node)
+        .filter(any -> node.isLoading())
+        .map(
+            progress ->
+                Finding.critical(
+                    "loading",
+                    "the master refuses writes: it " + progress,
+                    "wait; a restart would begin the load again"));
   }
 
   private Optional<Finding> demoted() {
