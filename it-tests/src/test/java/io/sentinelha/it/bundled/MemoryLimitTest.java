@@ -78,7 +78,7 @@ final class MemoryLimitTest {
   }
 
   @Test
-  void aReplicaKeepsItsDataIfAFullSyncOfSmallValuesDoesNotFitBesideIt() throws IOException {
+  void aFullSyncOfSmallValuesThatDoesNotFitBesideTheDataGoesThroughTheDisk() throws IOException {
     try (ServerProcess master = startIn256Megabytes("--repl-diskless-sync-delay", "0");
         ServerProcess replica = startIn256Megabytes();
         RespClient toMaster = new RespClient(master.port, WAIT_MILLIS);
@@ -88,8 +88,9 @@ final class MemoryLimitTest {
 
       toReplica.call("REPLICAOF", "127.0.0.1", "" + master.port);
 
-      untilLogged(replica, "does not fit in memory beside the current data");
-      assertThat(RespClient.text(toReplica.call("DBSIZE"))).isEqualTo("65000");
+      untilLogged(replica, "Finished with success");
+      assertThat(replica.output()).contains("does not fit in memory beside the current data");
+      assertThat(RespClient.text(toReplica.call("DBSIZE"))).isEqualTo("64000");
     }
   }
 

@@ -167,6 +167,11 @@ public final class Eviction {
     return Math.min(maxmemory.value(), heapBytes - margin);
   }
 
+  /** The bytes that a replica's data should stay within, both data sets of a full sync together. */
+  public long replicaLimit() {
+    return replicaIgnoresMaxmemory.value() || limit() == 0 ? heapBytes : limit();
+  }
+
   /** Whether maxmemory is set higher than the data set can grow. */
   public boolean isLimitLowered() {
     return maxmemory.value() > heapBytes;

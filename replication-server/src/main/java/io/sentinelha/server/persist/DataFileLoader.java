@@ -42,6 +42,9 @@ final class DataFileLoader {
 
   private static final Logger log = LoggerFactory.getLogger(DataFileLoader.class);
 
+  static final CommandError LOADING =
+      CommandError.of("LOADING Redis is loading the dataset in memory");
+
   private final DataEngine engine;
   private final PersistenceSettings settings;
   private final Executor helper;
@@ -63,6 +66,7 @@ final class DataFileLoader {
 
   private boolean open;
   private boolean beganWithAof;
+  private boolean isLoading;
   private final CompletableFuture<@Nullable Void> loaded = new CompletableFuture<>();
 
   DataFileLoader(
@@ -99,7 +103,7 @@ final class DataFileLoader {
   }
 
   boolean isLoading() {
-    return progress.isActive();
+    return isLoading;
   }
 
   /** Whether start-up has progressed far enough for setting changes to apply immediately. */
@@ -147,16 +151,24 @@ final class DataFileLoader {
 
   private void begin(long bytes) {
     beganWithAof = settings.appendOnly.value();
+    isLoading = true;
     progress.begin(engine.now(), bytes);
     engine.keys().loading(true);
     onLoading.accept(true);
   }
 
-  private void end() {
+  /** Drops the data and refuses clients, until the caller has loaded other data and calls end. */
+  void beginWithoutData(long bytes) {
+    begin(bytes);
+    clearData();
+  }
+
+  void end() {
     if (replayer != null) {
       engine.clients().close(replayer);
       replayer = null;
     }
+    isLoading = false;
     progress.end();
     engine.keys().loading(false);
     onLoading.accept(false);
@@ -285,6 +297,7 @@ final class DataFileLoader {
 
   /** DEBUG RELOAD [MERGE] [NOFLUSH] [NOSAVE]. */
   void reload(DataCall call) {
+    requireLoaded();
     Set<ReloadOption> options = EnumSet.noneOf(ReloadOption.class);
     if (CommandArguments.flags(call.args(), 2, ReloadOption.values(), options)
         < call.args().count()) {
@@ -307,10 +320,18 @@ final class DataFileLoader {
 
   /** DEBUG LOADAOF. */
   void loadAof(DataCall call) {
+    requireLoaded();
     rewrites.flushForLoading();
     clearData();
     loadNow(openAof(), "ERR Error trying to load the AOF files, check server logs.");
     call.reply().ok();
+  }
+
+  /** DEBUG is allowed during a load, but must not save the part that has been loaded. */
+  private void requireLoaded() {
+    if (isLoading()) {
+      throw LOADING;
+    }
   }
 
   private void clearData() {

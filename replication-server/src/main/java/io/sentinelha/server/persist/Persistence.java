@@ -13,7 +13,6 @@ import io.sentinelha.server.engine.DataEngine;
 import io.sentinelha.server.engine.ShutdownTask.ShutdownOptions;
 import io.sentinelha.server.observe.InfoText;
 import io.sentinelha.server.persist.file.SavedReplicationPosition;
-import io.sentinelha.server.persist.file.StaleTempFiles;
 import io.sentinelha.server.persist.load.FullSyncLoad;
 import io.sentinelha.server.persist.load.LoadListener;
 import io.sentinelha.server.persist.load.LoadProgress;
@@ -27,6 +26,7 @@ import java.nio.file.FileSystem;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -41,8 +41,6 @@ import org.slf4j.LoggerFactory;
 public final class Persistence implements CommandFamily {
 
   private static final Logger log = LoggerFactory.getLogger(Persistence.class);
-  private static final CommandError LOADING =
-      CommandError.of("LOADING Redis is loading the dataset in memory");
   private static final CommandError NOT_SAVED =
       CommandError.of(
           "MISCONF Redis is configured to save RDB snapshots, but it's currently unable to persist"
@@ -71,6 +69,9 @@ public final class Persistence implements CommandFamily {
   private final Executor syncHelper;
   private @Nullable LoadProgress syncProgress;
   private boolean replicaSnapshotRunning;
+
+  /** The running load of a full sync for which the old data has been dropped. */
+  private @Nullable FullSyncLoad fromDisk;
 
   /** The file of the most recent full sync. */
   private @Nullable RdbSpoolStream installed;
@@ -150,38 +151,101 @@ public final class Persistence implements CommandFamily {
    * {@link #install} then switches over.
    *
    * @param size the RDB size, or {@link Long#MAX_VALUE} if unknown
-   * @param spools whether to also write it to a file, which becomes this server's RDB file
+   * @param spooling null for no file
    * @param helper a thread dedicated to this load
    */
   public FullSyncLoad loadFullSync(
-      InputStream in, long size, boolean spools, Executor helper, FullSyncLoad.Listener listener) {
-    Path file = spools ? directory().resolve(StaleTempFiles.newName("temp-master-", ".rdb")) : null;
-    FullSyncLoad load = new FullSyncLoad(engine, helper, in, size, file, listener);
+      InputStream in,
+      long size,
+      FullSyncLoad.@Nullable Spooling spooling,
+      Executor helper,
+      FullSyncLoad.Listener listener) {
+    FullSyncLoad load = FullSyncLoad.receive(engine, helper, in, size, spooling, listener);
     syncProgress = load.progress();
     return load;
+  }
+
+  /** The steps of replication in {@link #install}. Each gets the load that has the new data. */
+  public interface InstallListener {
+    /**
+     * Runs after the old AOF is closed and before the new one starts, so that the old one is not
+     * marked with the new replication position.
+     */
+    void adoptHistory(FullSyncLoad loaded);
+
+    void installed(FullSyncLoad loaded);
   }
 
   /**
    * Replaces the data with that of a completed full sync, and updates the files to match.
    *
-   * @param deletesFile whether to delete the received RDB if persistence is disabled
-   * @param adoptHistory runs after the old AOF is closed and before the new one starts, so that the
-   *     old one is not marked with the new replication position
+   * <p>If the new data is on disk, the old is dropped first, and this returns before the new has
+   * loaded. Until then the server answers LOADING, so it makes no promise and keeps its role. Its
+   * files and its replication position stay those of the old data, which a crash brings back.
+   * Nothing but a shutdown cancels that load, and if it fails, the server exits.
+   *
+   * @param keepsFile whether the received RDB becomes this server's RDB file
+   * @throws IOException if the received file cannot be opened; nothing has changed then
    */
-  public void install(FullSyncLoad load, boolean deletesFile, Runnable adoptHistory) {
+  public void install(FullSyncLoad load, boolean keepsFile, InstallListener listener)
+      throws IOException {
+    RdbSpoolStream file = load.file();
+    if (file == null || !load.isOnDisk()) {
+      replaceData(load, stopWriting(), keepsFile, listener);
+      return;
+    }
+    long size = Files.size(file.path());
+    InputStream in = Files.newInputStream(file.path());
+    log.info("MASTER <-> REPLICA sync: Dropping the current data to load the verified file");
+    boolean appends = stopWriting();
+    loader.beginWithoutData(size);
+    fromDisk =
+        load.loadFromDisk(
+            in,
+            loader.progress(),
+            failure -> loadedFromDisk(failure, appends, keepsFile, listener));
+  }
+
+  /** Returns whether the AOF was enabled. */
+  private boolean stopWriting() {
     boolean appends = rewrites.isEnabled();
     saves.cancel();
-    if (appends) {
-      rewrites.disable();
+    rewrites.disable();
+    return appends;
+  }
+
+  private void loadedFromDisk(
+      @Nullable IOException failure, boolean appends, boolean keepsFile, InstallListener listener) {
+    FullSyncLoad load = Objects.requireNonNull(fromDisk);
+    fromDisk = null;
+    if (failure == null) {
+      loader.end();
+      replaceData(load, appends, keepsFile, listener);
+      return;
     }
-    adoptHistory.run();
+    log.error(
+        "Cannot load the master's RDB after dropping the old data: {}. Exiting. The data files are"
+            + " unchanged, so a restart loads what they had",
+        failure.getMessage());
+    engine.shutdown().fail();
+  }
+
+  private void replaceData(
+      FullSyncLoad load, boolean appends, boolean keepsFile, InstallListener listener) {
+    listener.adoptHistory(load);
     engine.replace(load.databases());
     engine.databases().libraries().clear();
     engine.databases().libraries().addAll(load.functions());
     if (appends) {
       rewrites.restart();
     }
-    keepSyncFile(load, deletesFile);
+    keepSyncFile(load, keepsFile);
+    listener.installed(load);
+  }
+
+  /** Whether the AOF or save points keep the data on disk. */
+  public boolean persists() {
+    return rewrites.isEnabled() || !settings.save.points().isEmpty();
   }
 
   public boolean isLoadingFullSync() {
@@ -189,13 +253,12 @@ public final class Persistence implements CommandFamily {
   }
 
   /** Makes the received file this server's RDB file as soon as it is synced. */
-  private void keepSyncFile(FullSyncLoad load, boolean deletesFile) {
+  private void keepSyncFile(FullSyncLoad load, boolean keepsFile) {
     RdbSpoolStream file = load.file();
     if (file == null) {
       return;
     }
-    boolean persists = rewrites.isEnabled() || !settings.save.points().isEmpty();
-    if (deletesFile && !persists) {
+    if (!keepsFile) {
       load.deleteFile();
     } else {
       installed = file;
@@ -241,10 +304,10 @@ public final class Persistence implements CommandFamily {
 
   /** Cancels any save and syncs the AOF. The last task on the engine's thread. */
   public void close() {
-    saves.cancel();
-    if (rewrites.isEnabled()) {
-      rewrites.disable();
+    if (fromDisk != null) {
+      fromDisk.cancel();
     }
+    stopWriting();
   }
 
   // --- For replication ---
@@ -414,7 +477,9 @@ public final class Persistence implements CommandFamily {
   }
 
   private @Nullable CommandError isLoaded(ServerClient client, Command command, Args args) {
-    return loader.isLoading() && !command.has(CommandFlag.LOADING) ? LOADING : null;
+    return loader.isLoading() && !DataCommandExecutor.has(client, command, CommandFlag.LOADING)
+        ? DataFileLoader.LOADING
+        : null;
   }
 
   private @Nullable CommandError beforeShutdown(ShutdownOptions options) {

@@ -12,6 +12,8 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Full syncs between two servers with equally small heaps. */
 @Slow
@@ -22,18 +24,38 @@ final class FullSyncMemoryTest {
 
   @TempDir Path directory;
 
-  @Test
-  void aReplicaWithoutMemoryForBothDataSetsKeepsItsOwn() throws IOException {
+  /** Each data set is a single value, which cannot be decoded beside the other. */
+  @ParameterizedTest
+  @ValueSource(strings = {"disabled", "swapdb"})
+  void aReplicaWithoutMemoryForBothDataSetsSyncsThroughItsDisk(String load) throws IOException {
     try (ForkedServer masterProcess = SmallServer.start(MEGABYTES, directory.resolve("master"));
-        ForkedServer replicaProcess = SmallServer.start(MEGABYTES, directory.resolve("replica"));
+        ForkedServer replicaProcess =
+            SmallServer.start(
+                MEGABYTES, directory.resolve("replica"), "--repl-diskless-load", load);
         RawClient master = new RawClient(masterProcess.port(), SmallServer.PATIENCE);
         RawClient replica = new RawClient(replicaProcess.port(), SmallServer.PATIENCE)) {
-      String replicate = "REPLICAOF 127.0.0.1 " + masterProcess.port();
+      fill(master, "new", 20_000);
+      fill(replica, "old", 20_000);
+
+      replica.summarize("REPLICAOF 127.0.0.1 " + masterProcess.port());
+
+      awaitSameData(master, replica);
+      assertThat(master.info("sync_full")).isEqualTo(load.equals("swapdb") ? "2" : "1");
+    }
+  }
+
+  @Test
+  void aReplicaWithoutMemoryForTheNewDataSetKeepsItsOwn() throws IOException {
+    try (ForkedServer masterProcess = SmallServer.start(MEGABYTES, directory.resolve("master"));
+        ForkedServer replicaProcess =
+            SmallServer.start(MEGABYTES / 2, directory.resolve("replica"));
+        RawClient master = new RawClient(masterProcess.port(), SmallServer.PATIENCE);
+        RawClient replica = new RawClient(replicaProcess.port(), SmallServer.PATIENCE)) {
       fill(master, "new", 20_000);
       fill(replica, "old", 20_000);
       String length = replica.summarize("LLEN old");
 
-      replica.summarize(replicate);
+      replica.summarize("REPLICAOF 127.0.0.1 " + masterProcess.port());
 
       await()
           .atMost(TIMEOUT)
@@ -43,10 +65,6 @@ final class FullSyncMemoryTest {
                 return Long.parseLong(master.info("sync_full"))
                     > 1; // The first attempt has failed.
               });
-      for (String remedy : List.of("REPLICAOF NO ONE", "FLUSHALL", replicate)) {
-        assertThat(replica.summarize(remedy)).isEqualTo("+OK");
-      }
-      awaitSameData(master, replica);
     }
   }
 

@@ -94,12 +94,17 @@ final class CrashPointTest {
   @Slow
   @ParameterizedTest
   @CsvSource({
-    "--appendfsync always, false, true, true",
-    "--appendfsync everysec, true, true, false",
-    "--appendonly no, false, false, false"
+    "--appendfsync always, false, true, true, false",
+    "--appendfsync always, true, true, true, true",
+    "--appendfsync everysec, true, true, false, false",
+    "--appendonly no, false, false, false, false"
   })
   void rankAndWitnessFlagAreTrueAfterEveryCrash(
-      String persistence, boolean asReplica, boolean survivesKill, boolean survivesPowerLoss)
+      String persistence,
+      boolean asReplica,
+      boolean survivesKill,
+      boolean survivesPowerLoss,
+      boolean syncsThroughDisk)
       throws Exception {
     a = group.start();
     c = group.start();
@@ -107,7 +112,7 @@ final class CrashPointTest {
     join();
     saveAndRewrite();
     leadAndDiverge();
-    leadDuringTheRewriteOfAFullSync();
+    leadDuringTheRewriteOfAFullSync(syncsThroughDisk);
     restartAsReplica(persistence);
     CrashPoint end = new CrashPoint("at the end", disk.state(), acknowledged);
     points.add(end);
@@ -187,11 +192,16 @@ final class CrashPointTest {
     group.stop(c);
   }
 
-  private void leadDuringTheRewriteOfAFullSync() throws Exception {
+  private void leadDuringTheRewriteOfAFullSync(boolean throughDisk) throws Exception {
     stage = "second full sync";
     disk.holdRewrites();
+    if (throughDisk) {
+      b.line(DiskFallbackTest.NO_MEMORY);
+    }
     group.pointAt(a, b);
     b.caughtUpWith(a);
+    assertThat(b.number("rdb_last_load_keys_loaded") > 0).isEqualTo(throughDisk);
+    b.line("CONFIG SET maxmemory 0");
     assertThat(b.line("EXISTS diverged")).isEqualTo(":0\r\n");
     incrementIfPossible(a);
     stage = "promotion during the rewrite";

@@ -2,7 +2,6 @@ package io.sentinelha.server.persist.load;
 
 import io.sentinelha.resp.Allocations;
 import io.sentinelha.resp.server.loop.HeapHeadroom;
-import io.sentinelha.server.rdb.RdbReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
@@ -11,8 +10,12 @@ enum LoadMemory {
   FILES(
       "the data does not fit in memory. Give the server more; its log states the largest data set"),
   FULL_SYNC(
-      "it does not fit in memory beside the current data. Restart this replica with more memory,"
-          + " or without its data if the master has all of it");
+      "it does not fit in memory. Restart this replica with no less memory than its master has");
+
+  /** Work that reports its allocations. */
+  interface Task {
+    void run() throws IOException;
+  }
 
   private final String message;
 
@@ -22,12 +25,16 @@ enum LoadMemory {
 
   void require(long bytes) throws IOException {
     if (!HeapHeadroom.OF_PROCESS.fitsBeforeReserve(bytes)) {
-      throw new IOException(message);
+      throw shortage();
     }
   }
 
-  /** Reads an RDB file, and checks each allocation that it reports. Only for a helper thread. */
-  void read(RdbReader reader, RdbReader.BatchSink sink) throws IOException {
+  InsufficientMemoryException shortage() {
+    return new InsufficientMemoryException(message);
+  }
+
+  /** Runs a task, and checks each allocation that it reports. Only for a helper thread. */
+  void guard(Task task) throws IOException {
     Allocations.listen(
         bytes -> {
           try {
@@ -37,7 +44,7 @@ enum LoadMemory {
           }
         });
     try {
-      reader.read(sink);
+      task.run();
     } catch (UncheckedIOException e) {
       throw e.getCause();
     } finally {

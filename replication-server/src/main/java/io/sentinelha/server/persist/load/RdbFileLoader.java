@@ -59,7 +59,7 @@ public final class RdbFileLoader implements IncrementalFileLoader {
 
   private void read(InputStream in, RdbReader reader, RdbReader.BatchSink sink) {
     try (in) {
-      LoadMemory.FILES.read(reader, sink);
+      LoadMemory.FILES.guard(() -> reader.read(sink));
       complete = true;
     } catch (IOException | RuntimeException | OutOfMemoryError e) {
       failure = e;

@@ -87,7 +87,7 @@ public final class RdbKeyInserter {
     return auxFields;
   }
 
-  private void select(long index) throws IOException {
+  void select(long index) throws IOException {
     if (index < 0 || index >= databases.size()) {
       throw new IOException(
           "the file uses database " + index + ", but 'databases' is only " + databases.size());

@@ -30,6 +30,7 @@ public final class RdbSpoolStream extends FilterInputStream {
   private final Path path;
   private @Nullable AtomicFileOutput file;
   private boolean begun;
+  private long bytesRead;
   private volatile State state = State.WRITING;
 
   RdbSpoolStream(InputStream in, Path path) {
@@ -55,9 +56,14 @@ public final class RdbSpoolStream extends FilterInputStream {
   public int read(byte[] into, int from, int length) throws IOException {
     int count = in.read(into, from, length);
     if (count > 0) {
+      bytesRead += count;
       copyToFile(into, from, count);
     }
     return count;
+  }
+
+  long bytesRead() {
+    return bytesRead;
   }
 
   private void copyToFile(byte[] bytes, int from, int count) {
@@ -76,8 +82,8 @@ public final class RdbSpoolStream extends FilterInputStream {
 
   private void failed(IOException e) {
     log.error(
-        "Cannot write the master's RDB to {}: {}. Loading continues, and the next save"
-            + " will write the data",
+        "Cannot write the master's RDB to {}: {}. If the data fits in memory, loading"
+            + " continues, and the next save will write it",
         path,
         e.toString());
     delete();
@@ -86,7 +92,7 @@ public final class RdbSpoolStream extends FilterInputStream {
   /** Syncs the file once the whole RDB has been read. */
   void sync() {
     if (file == null) {
-      state = State.DELETED;
+      state = state == State.SYNCED ? state : State.DELETED;
       return;
     }
     try {

@@ -1,8 +1,13 @@
 package io.sentinelha.server.replication.replica;
 
+import io.sentinelha.server.persist.Persistence;
+import io.sentinelha.server.persist.file.StaleTempFiles;
 import io.sentinelha.server.persist.load.FullSyncLoad;
+import io.sentinelha.server.persist.load.InsufficientMemoryException;
 import io.sentinelha.server.replication.master.ReplicationContext;
 import io.sentinelha.server.replication.wire.IncomingRdb;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +24,12 @@ final class FullSyncInstaller {
   private final UnmanagedProtocol unmanaged;
   private final EmptyMasterGuard emptyMasterGuard;
   private @Nullable Executor helper;
+
+  /** Whether the file of the current full sync may become this server's RDB file. */
+  private boolean wantsFile;
+
+  /** After such a failure, later attempts use both the whole heap and the disk. */
+  private boolean hasLackedMemory;
 
   FullSyncInstaller(
       ReplicationContext parts,
@@ -37,16 +48,25 @@ final class FullSyncInstaller {
 
   FullSyncLoad load(IncomingRdb payload, FullSyncLoad.Listener listener) {
     String how = parts.settings().disklessLoad.value();
-    boolean fromSocket =
-        how.equals("swapdb")
-            || (how.equals("on-empty-db") && parts.engine().databases().keyCount() == 0);
+    wantsFile =
+        how.equals("disabled")
+            || (how.equals("on-empty-db") && parts.engine().databases().keyCount() > 0);
+    Path file =
+        parts.persistence().directory().resolve(StaleTempFiles.newName("temp-master-", ".rdb"));
     return parts
         .persistence()
         .loadFullSync(
-            payload.pipe(), payload.size(), !fromSocket, Objects.requireNonNull(helper), listener);
+            payload.pipe(),
+            payload.size(),
+            wantsFile || hasLackedMemory ? new FullSyncLoad.Spooling(file, hasLackedMemory) : null,
+            Objects.requireNonNull(helper),
+            failure -> {
+              hasLackedMemory |= failure instanceof InsufficientMemoryException;
+              listener.ended(failure);
+            });
   }
 
-  /** Installs the loaded data. Returns the reason for refusing it, or null. */
+  /** See {@link MasterLinkOwner#install}. */
   @Nullable String install(MasterLink from, FullSyncLoad load, String master) {
     String refusal =
         load.keys() > 0 || parts.participant().isManaged()
@@ -57,10 +77,28 @@ final class FullSyncInstaller {
     }
     parts.fullSyncs().close();
     parts.replicas().disconnectAll();
-    Runnable adoptHistory = () -> psyncState.onFullSync(from);
-    parts.persistence().install(load, parts.settings().deleteSynced.value(), adoptHistory);
-    unmanaged.onFullSync(load.keys());
-    log.info("MASTER <-> REPLICA sync: Finished with success, {} keys", load.keys());
-    return null;
+    boolean deletesFile = parts.settings().deleteSynced.value() && !parts.persistence().persists();
+    try {
+      parts.persistence().install(load, wantsFile && !deletesFile, listenerFor(from));
+      return null;
+    } catch (IOException e) {
+      return "the received RDB cannot be read: " + e;
+    }
+  }
+
+  private Persistence.InstallListener listenerFor(MasterLink from) {
+    return new Persistence.InstallListener() {
+      @Override
+      public void adoptHistory(FullSyncLoad loaded) {
+        psyncState.onFullSync(from, loaded.streamDatabase());
+      }
+
+      @Override
+      public void installed(FullSyncLoad loaded) {
+        unmanaged.onFullSync(loaded.keys());
+        log.info("MASTER <-> REPLICA sync: Finished with success, {} keys", loaded.keys());
+        from.installed(loaded.streamDatabase());
+      }
+    };
   }
 }

@@ -219,12 +219,17 @@ final class MasterLink
   @Override
   public void complete(FullSyncLoad load) {
     String refusal = owner.install(this, load);
-    if (refusal == null) {
-      reception = null;
-      startStream(load.streamDatabase());
-    } else {
+    if (refusal != null) {
       load.cancel();
       close(CloseReason.UNUSABLE, refusal);
+    }
+  }
+
+  /** The snapshot has replaced the data. A load from disk goes on even if the link closes. */
+  void installed(int database) {
+    reception = null;
+    if (stage != MasterLinkStage.CLOSED) {
+      startStream(database);
     }
   }
 

@@ -160,7 +160,7 @@ public final class MasterLinkManager implements MasterLinkOwner {
   // --- Timers ---
 
   void cron() {
-    if (!engine.isReplica() || engine.keys().isLoading()) {
+    if (!engine.isReplica()) {
       return;
     }
     if (link != null) {

@@ -9,7 +9,10 @@ interface MasterLinkOwner {
 
   void introduce(ReplicationHandshake handshake);
 
-  /** Installs the data of a completed full sync. Returns the reason for refusing it, or null. */
+  /**
+   * Installs the data of a completed full sync. Returns the reason for refusing it, or null if
+   * {@link MasterLink#installed} has been called or will be.
+   */
   @Nullable String install(MasterLink link, FullSyncLoad load);
 
   /**

@@ -66,8 +66,10 @@ public final class PsyncState {
   }
 
   /** Adopts the position of the snapshot that has replaced the data. */
-  void onFullSync(MasterLink from) {
+  void onFullSync(MasterLink from, int streamDatabase) {
     begin(from.snapshotId(), from.snapshotOffset());
+    canResume = !from.isLegacySync();
+    database = streamDatabase;
     missedCommand.clear();
   }
 
