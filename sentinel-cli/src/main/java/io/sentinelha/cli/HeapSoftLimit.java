@@ -1,6 +1,7 @@
 package io.sentinelha.cli;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
+import io.sentinelha.resp.server.loop.HeapHeadroom;
 import io.sentinelha.resp.server.loop.MemoryShares;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
@@ -18,6 +19,9 @@ final class HeapSoftLimit extends TimerTask {
   /** ZGC reserves some 35 MB of this for relocation. With 64 MB it never stops collecting. */
   private static final long HEADROOM_BYTES = 128 << 20;
 
+  /** Collections during a load free little. If it does make garbage, this bounds the waste. */
+  private static final long MAX_GROWTH_BYTES = 256 << 20;
+
   private static final long PERIOD_MILLIS = 250;
 
   private HeapSoftLimit() {}
@@ -33,7 +37,9 @@ final class HeapSoftLimit extends TimerTask {
     for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
       if (pool.getName().equals("ZGC Old Generation")) {
         long live = pool.getCollectionUsage().getUsed();
-        long goal = Math.min(live + live / 4 + HEADROOM_BYTES, MemoryShares.ofProcess().heap());
+        long growth = Math.min(HeapHeadroom.OF_PROCESS.expectedGrowth(), MAX_GROWTH_BYTES);
+        long goal =
+            Math.min(live + live / 4 + HEADROOM_BYTES + growth, MemoryShares.ofProcess().heap());
         ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
             .setVMOption("SoftMaxHeapSize", Long.toString(goal));
       }

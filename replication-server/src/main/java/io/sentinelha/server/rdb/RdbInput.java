@@ -377,8 +377,14 @@ public final class RdbInput {
    */
   <T> T decode(String kind, Function<byte[], T> decoder) throws IOException {
     long start = offset();
+    return decode(kind, start, string(), decoder);
+  }
+
+  /** Likewise, for a string that has been read from this offset. */
+  static <T> T decode(String kind, long start, byte[] bytes, Function<byte[], T> decoder)
+      throws RdbException {
     try {
-      return decoder.apply(string());
+      return decoder.apply(bytes);
     } catch (IllegalArgumentException e) {
       throw new RdbException("damaged " + kind + ": " + e.getMessage() + ", in the value", start);
     }

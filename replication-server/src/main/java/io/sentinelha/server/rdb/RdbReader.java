@@ -8,7 +8,9 @@ import io.sentinelha.server.store.Keyspace;
 import io.sentinelha.server.store.ReusedArrays;
 import io.sentinelha.server.store.Value;
 import io.sentinelha.server.store.collection.EncodingLimits;
+import io.sentinelha.server.store.collection.HashValue;
 import java.io.IOException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,6 +37,7 @@ public final class RdbReader {
   private final RdbStringBuffer text = new RdbStringBuffer(Items.LARGEST_RECORD);
 
   private final ReusedArrays records = new ReusedArrays();
+  private final ReusedArrays listpacks = new ReusedArrays();
   private RdbBatch batch = new RdbBatch();
   private long expireAt = Items.NEVER;
   private long idleSeconds = RdbEntry.UNKNOWN;
@@ -101,18 +104,38 @@ public final class RdbReader {
       in.string(keyText);
       in.string(text);
       add(text.toItem(keyText, expireAt, records));
+    } else if (type == RdbTypes.HASH_LISTPACK) {
+      listpackHash(in.string());
     } else {
-      byte[] key = in.string();
-      Value value = values.read(type, version);
-      if (value == null) {
-        log.warn("skipping an empty key"); // Without its name, which is user data.
-      } else {
-        add(Keyspace.packed(new HeapEntry(key, value, expireAt), records));
-      }
+      addCollection(in.string(), values.read(type, version));
     }
     expireAt = Items.NEVER;
     idleSeconds = RdbEntry.UNKNOWN;
     frequency = RdbEntry.UNKNOWN;
+  }
+
+  /** Small hashes come in millions, so their listpacks are read into reused arrays. */
+  private void listpackHash(byte[] key) throws IOException {
+    long start = in.offset();
+    in.string(text);
+    byte[] listpack = text.toArray(listpacks);
+    HashValue hash =
+        RdbInput.decode(
+            "listpack", start, listpack, bytes -> HashValue.ofListpack(values.limits(), bytes));
+    if (!addCollection(key, hash.size() == 0 ? null : hash)) {
+      listpacks.giveUp(listpack.length);
+    }
+  }
+
+  /** Returns whether the value was copied into a record. It is null for an empty collection. */
+  private boolean addCollection(byte[] key, @Nullable Value value) {
+    if (value == null) {
+      log.warn("skipping an empty key"); // Without its name, which is user data.
+      return false;
+    }
+    Object item = Keyspace.packed(new HeapEntry(key, value, expireAt), records);
+    add(item);
+    return item instanceof byte[];
   }
 
   private void add(Object item) {

@@ -36,6 +36,16 @@ final class RdbStringBuffer {
         : Items.adoptString(key.slice(), array, expireAt, false);
   }
 
+  /** The content in an array of its length. A long string is not copied. */
+  byte[] toArray(IntFunction<byte[]> arrays) {
+    if (array != reused) {
+      return array;
+    }
+    byte[] copy = arrays.apply(length);
+    System.arraycopy(array, 0, copy, 0, length);
+    return copy;
+  }
+
   /** Adopts the array as the content, without copying. */
   void set(byte[] whole) {
     array = whole;

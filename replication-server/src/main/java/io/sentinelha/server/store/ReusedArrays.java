@@ -19,4 +19,11 @@ public final class ReusedArrays implements IntFunction<byte[]> {
     }
     return byLength[length];
   }
+
+  /** Leaves the array of this length to the caller that got it last. */
+  public void giveUp(int length) {
+    if (length < byLength.length) {
+      byLength[length] = null;
+    }
+  }
 }

@@ -13,10 +13,17 @@ import io.sentinelha.server.persist.load.LoadListener;
 import io.sentinelha.server.persist.load.LoadProgress;
 import io.sentinelha.server.persist.load.RdbKeyInserter;
 import io.sentinelha.server.rdb.RdbBatch;
+import io.sentinelha.server.rdb.RdbBuilder;
 import io.sentinelha.server.rdb.RdbEntry;
+import io.sentinelha.server.rdb.RdbInput;
+import io.sentinelha.server.rdb.RdbReader;
+import io.sentinelha.server.store.HeapEntry;
 import io.sentinelha.server.store.Items;
+import io.sentinelha.server.store.collection.HashValue;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 /** Tests the memory use of loading an RDB file. */
@@ -55,6 +62,30 @@ final class LoaderTest {
       loader.applyBatch(batchOf(new RdbEntry.Select(i), new RdbEntry.SizeHint(Long.MAX_VALUE)));
     }
     assertThat(aside.stream().mapToLong(db -> db.keys().memory()).sum()).isLessThan(MOST_BYTES);
+  }
+
+  /** A long key keeps a small hash from being copied into a record. */
+  @Test
+  void hashesThatKeepTheirListpacksDoNotShareThem() throws IOException {
+    RdbBuilder dump = RdbBuilder.version(10);
+    List<String> fields = List.of("a", "b");
+    for (String field : fields) {
+      dump.key(16, field.repeat(5_000)).string(RdbBuilder.listpack(field, "value"));
+    }
+    byte[] file = dump.end();
+
+    new RdbReader(RdbInput.of(new ByteArrayInputStream(file), file.length), engine.encodingLimits())
+        .read(
+            batch -> {
+              loader.applyBatch(batch);
+              return batch.clear();
+            });
+
+    for (String field : fields) {
+      Object item = aside.get(0).find(field.repeat(5_000).getBytes(UTF_8));
+      HashValue hash = (HashValue) ((HeapEntry) Objects.requireNonNull(item)).value();
+      assertThat(hash.has(Slice.of(field.getBytes(UTF_8)))).isTrue();
+    }
   }
 
   @Test

@@ -56,7 +56,7 @@ public final class RdbBuilder {
     return value < 64 ? u8(value) : u8(0x80).big(value, 4);
   }
 
-  RdbBuilder string(byte[] text) {
+  public RdbBuilder string(byte[] text) {
     return length(text.length).bytes(text);
   }
 
@@ -128,7 +128,7 @@ public final class RdbBuilder {
   }
 
   /** A listpack of strings, none encoded as an integer. */
-  static byte[] listpack(String... elements) {
+  public static byte[] listpack(String... elements) {
     RdbBuilder body = bare();
     for (String element : elements) {
       int start = body.size();

@@ -1,5 +1,6 @@
 package io.sentinelha.server.persist.load;
 
+import io.sentinelha.resp.server.loop.HeapHeadroom;
 import io.sentinelha.resp.server.loop.ServerClock;
 import io.sentinelha.server.engine.DataEngine;
 import io.sentinelha.server.rdb.RdbBatch;
@@ -39,7 +40,8 @@ public final class RdbFileLoader implements IncrementalFileLoader {
       DataEngine engine, Executor helper, Path path, RdbKeyInserter loader, LoadProgress progress)
       throws IOException {
     InputStream in = Files.newInputStream(path);
-    this.input = RdbInput.of(in, Files.size(path));
+    long size = Files.size(path);
+    this.input = RdbInput.of(in, size);
     this.clock = engine.clock();
     this.loader = loader;
     RdbReader reader = new RdbReader(input, engine.encodingLimits());
@@ -49,7 +51,7 @@ public final class RdbFileLoader implements IncrementalFileLoader {
           progress.read(input.offset());
           return Objects.requireNonNullElseGet(spare.poll(), RdbBatch::new);
         };
-    helper.execute(() -> read(in, reader, sink));
+    helper.execute(() -> read(in, size, reader, sink));
   }
 
   /** The file offset after the RDB data, once that is loaded. */
@@ -57,12 +59,15 @@ public final class RdbFileLoader implements IncrementalFileLoader {
     return input.offset();
   }
 
-  private void read(InputStream in, RdbReader reader, RdbReader.BatchSink sink) {
+  private void read(InputStream in, long size, RdbReader reader, RdbReader.BatchSink sink) {
+    HeapHeadroom.OF_PROCESS.expectGrowth(size);
     try (in) {
       LoadMemory.FILES.guard(() -> reader.read(sink));
       complete = true;
     } catch (IOException | RuntimeException | OutOfMemoryError e) {
       failure = e;
+    } finally {
+      HeapHeadroom.OF_PROCESS.expectGrowth(0);
     }
   }
 

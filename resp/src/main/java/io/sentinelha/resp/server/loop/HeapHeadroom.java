@@ -54,6 +54,7 @@ public final class HeapHeadroom {
    */
   private volatile long gcBackoffUntilNanos;
 
+  private volatile long expectedGrowth;
   private volatile long rejectedBytes;
   private volatile boolean wasExhausted;
   private volatile long exhaustedUntilNanos;
@@ -135,6 +136,15 @@ public final class HeapHeadroom {
       gcBackoffUntilNanos = heap.nanoTime();
       exhaustedUntilNanos = gcBackoffUntilNanos;
     }
+  }
+
+  /** Announces that the live heap may soon grow by this much, as in a load; 0 when that is over. */
+  public void expectGrowth(long bytes) {
+    expectedGrowth = bytes;
+  }
+
+  public long expectedGrowth() {
+    return expectedGrowth;
   }
 
   /** The bytes in use, including garbage. */
