@@ -78,6 +78,7 @@ final class PartialSyncTest {
         RawClient replica = new RawClient(real.port())) {
       FullSyncTest.isUp(replica);
       first.call("set", "k", "v");
+      first.line("DEBUG SET-ACTIVE-EXPIRE 0"); // A late DEL would leave the replica behind.
       first.call("set", "soon", "gone", "px", "1");
       first.line("WAIT 1 5000");
       id = first.info("master_replid");
