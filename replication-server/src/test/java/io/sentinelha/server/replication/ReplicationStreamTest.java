@@ -2,11 +2,14 @@ package io.sentinelha.server.replication;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.sentinelha.resp.config.Settings;
 import io.sentinelha.server.replication.stream.ReplicationHistory;
 import io.sentinelha.server.replication.stream.ReplicationSettings;
 import io.sentinelha.server.replication.stream.ReplicationStream;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests the replication backlog and its cursors. */
@@ -16,8 +19,16 @@ final class ReplicationStreamTest {
   private static final int BACKLOG = 1 << 20;
 
   private final ReplicationHistory history = new ReplicationHistory("a".repeat(40));
-  private final ReplicationStream stream =
-      new ReplicationStream(history, new ReplicationSettings());
+  private final ReplicationStream stream = new ReplicationStream(history, settings());
+
+  private static ReplicationSettings settings() {
+    ReplicationSettings settings = new ReplicationSettings();
+    Settings all = new Settings();
+    all.add(settings.backlogSize);
+    assertThatCode(() -> all.load("repl-backlog-size", List.of("" + BACKLOG)))
+        .doesNotThrowAnyException();
+    return settings;
+  }
 
   private void append(String text) {
     stream.append(text.getBytes(ISO_8859_1), 0, text.length());
