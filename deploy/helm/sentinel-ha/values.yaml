@@ -18,7 +18,7 @@ auth:
   existingTokenSecret: ""
   serviceUsers: true
   existingUsersSecret: ""
-  users: [] # - { name: orders, rules: "~orders:* +@all -@admin", existingSecret: orders-redis }
+  users: [] # See "Users" in docs/kubernetes.md.
 
 tls:
   enabled: false

@@ -10,7 +10,7 @@ call() { timeout "${WAIT:-3}" "${client[@]}" -e -h "$1" -p "$2" "${@:3}"; }
 own_server() { call "${POD_IP:-$OWN_NAME}" 6379 "$@"; }
 sentinel_at() { call "$1" 26379 sentinel "$2" "$MASTER_SET" "${@:3}"; }
 # A pod has several names, which share their first label.
-short() { echo "${1%%.[a-z]*}"; }
+short() { if [[ $1 == *[a-z]* ]]; then echo "${1%%.*}"; else echo "$1"; fi; }
 
 # ask SUBCOMMAND [ARGUMENT...]: puts a question about this pod to each supervisor, and sets $replies.
 # Fails unless a majority agrees, and then sets $answer, $epoch, $master and a $witness.
@@ -19,11 +19,9 @@ ask() {
   replies='' answer=''
   for supervisor in "${supervisors[@]}"; do
     if reply=$(sentinel_at "$supervisor" "$1" "$(short "$OWN_NAME"):6379" "${@:2}" 2>&1); then
-      vote=$(short "$reply") && votes[$vote]+=x && count=${#votes[$vote]}
-      if ((2 * count > ${#supervisors[@]})); then
-        read -rd '' answer epoch master _ <<<"$reply"
-        witness=$supervisor
-      fi
+      read -rd '' kind number host _ <<<"$reply"
+      vote="$kind $number $(short "$host")" && votes[$vote]+=x && count=${#votes[$vote]}
+      if ((2 * count > ${#supervisors[@]})); then answer=$kind epoch=$number master=$host witness=$supervisor; fi
     fi
     replies+="$(short "$supervisor"): ${reply//$'\n'/ }"$'\n'
   done

@@ -3,7 +3,7 @@
 shopt -s nullglob
 backups=("$1"-????????-??????.rdb)
 for file in "${backups[@]}"; do
-  if [[ $JOB == restore-latest* || $JOB == *"${file: -19:15}" ]]; then chosen=$file; fi
+  if [[ $JOB == restore-latest || $JOB == restore-"${file: -19:15}" ]]; then chosen=$file; fi
 done
 [ -z "${chosen:-}" ] || exec sentinel restore "$MASTER_SET" "$chosen" --replace --yes "${@:2}"
 printf '%s\n' "Nothing was restored. Name the job restore-latest, or restore-DATE-TIME after one of these:" "${backups[@]}" && exit 1

@@ -3,7 +3,12 @@
 trap exit TERM # A first process, as in the pods of earlier charts, would ignore it.
 # shellcheck source=deploy/helm/sentinel-ha/scripts/common.sh
 . "${0%/*}/common.sh"
-[ -n "$(compgen -G "$data/*.rdb" || compgen -G "$data/appendonly*")" ] || empty=empty
+# Only files that the server keeps up to date count. Any replica has the snapshot of its last full sync.
+case $(<"$config/persistence") in
+  aof) files=$(compgen -G "$data/appendonly*" || compgen -G "$data/dump.rdb") ;;
+  rdb) files=$(compgen -G "$data/*.rdb") ;;
+esac
+[ -n "${files:-}" ] || empty=empty
 until ask_role start-role waited $SECONDS ${empty:+"$empty"} && [[ $answer =~ master|replica ]]; do
   case $answer in
     failover) sentinel_at "$witness" failover ;;
@@ -15,7 +20,7 @@ done
 save_record
 
 # With appendonly, the server would ignore a snapshot and start empty. It converts one of this name.
-if [ -e "$config/appendonly" ] && [ -e "$data/dump.rdb" ] && ! compgen -G "$data/appendonly*" >/dev/null; then
+if [[ $(<"$config/persistence") == aof && $files == */dump.rdb ]]; then
   cat "$data/dump.rdb" >"$data/snapshot.new" && sync "$data/snapshot.new" && mv "$data/snapshot.new" "$data/appendonly.aof" || exit
 fi
 [ "$answer" = replica ] || master=

@@ -51,6 +51,15 @@ sync-reads {{ ternary "yes" "no" (eq .Values.writeSafety "linearizable") }}
 {{ .Values.commonConfiguration }}
 {{- end }}
 
+{{/* What a stock server keeps on disk: aof, rdb or none. The last line for a directive decides. */}}
+{{- define "ha.persistence" -}}
+{{- $lines := include "ha.redisConf" . | lower -}}
+{{- if regexFindAll "(?m)^ *appendonly +\\S+" $lines -1 | last | default "" | contains "yes" }}aof
+{{- else if regexFindAll "(?m)^ *save +\\S+" $lines -1 | last | default "1" | regexMatch "[0-9]" }}rdb
+{{- else }}none
+{{- end }}
+{{- end }}
+
 {{- define "ha.sentinelConf" -}}
 {{- $s := .Values.sentinel -}}
 {{- $name := include "ha.name" . -}}

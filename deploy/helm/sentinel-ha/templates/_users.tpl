@@ -12,15 +12,20 @@ it only for a new release, and only if it sees the cluster, where it will find t
 {{- if not $auth.enabled -}}
 {{- else if $auth.existingUsersSecret -}}
 {{- $secret = $auth.existingUsersSecret -}}
-{{- else if lookup "v1" "Secret" .Release.Namespace $own -}}
-{{- $secret = $own -}}
-{{- else if and $auth.serviceUsers (not (include "ha.hasOwnUsers" .)) (not (include "ha.isInstalled" .)) -}}
+{{- else if include "ha.isInstalled" . -}}
+{{- if include "ha.runsServiceUsers" . }}{{ $secret = $own }}{{ end -}}
+{{- else if and $auth.serviceUsers (not (include "ha.hasOwnUsers" .)) -}}
 {{- if lookup "v1" "Secret" .Release.Namespace "" }}{{ $secret = $own }}{{ end -}}
 {{- end -}}
 {{- /* Many templates ask, so the lookups are made once. */ -}}
 {{- $_ := set .Values "usersSecret" $secret -}}
 {{- end -}}
 {{ .Values.usersSecret }}
+{{- end }}
+
+{{- define "ha.runsServiceUsers" -}}
+{{- $running := lookup "apps/v1" "StatefulSet" .Release.Namespace (printf "%s-redis" (include "ha.name" .)) -}}
+{{ if and (contains "REPLICATION_PASSWORD" (toJson $running)) (lookup "v1" "Secret" .Release.Namespace (printf "%s-service-users" (include "ha.name" .))) }}true{{ end }}
 {{- end }}
 
 {{- define "ha.hasOwnUsers" -}}
@@ -53,6 +58,12 @@ PASSWORD_{{ regexReplaceAll "\\W" . "_" | upper }}_{{ sha256sum . | trunc 4 | up
 {{- end }}
 
 {{- define "ha.redisPodConf" -}}
+{{- if and .Values.auth.users (not .Values.auth.enabled) -}}
+{{- fail "auth.users needs auth.enabled, or any client could do everything as the default user" -}}
+{{- end -}}
+{{- if and (or .Values.auth.users (include "ha.usersSecret" .)) (regexMatch "(?im)^ *aclfile " (print .Values.commonConfiguration "\n" .Values.sentinel.configuration)) -}}
+{{- fail "an aclfile cannot be combined with auth.users or service users: move its users to auth.users" -}}
+{{- end -}}
 replica-announce-ip "${OWN_NAME}"
 replicaof "${MASTER}" 6379
 availability-zone "${ZONE}"
@@ -60,7 +71,7 @@ requirepass "${REDISCLI_AUTH}"
 {{- if include "ha.usersSecret" . }}
 masteruser replication
 masterauth "${REPLICATION_PASSWORD}"
-user replication on ">${REPLICATION_PASSWORD}" +psync +replconf +ping
+user replication on ">${REPLICATION_PASSWORD}" +psync +sync +replconf +ping
 user supervisor on ">${SUPERVISOR_PASSWORD}" &__sentinel__:hello +ping +info +publish +subscribe +multi +exec +client|setname +client|list +config|get +acl|list +acl|cat +slaveof +client|pause +client|unpause +client|kill +config|set +config|rewrite +script|kill +failover{{ if include "ha.isLossless" . }} +replication{{ end }}
 user proxy on ">${PROXY_PASSWORD}" &__sentinel__:barrier +ping +info +command +script|load +client|unblock +publish +wait
 {{- else }}

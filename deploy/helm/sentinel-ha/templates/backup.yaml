@@ -15,10 +15,15 @@ concurrencyPolicy: Forbid
 jobTemplate:
   spec:
     backoffLimit: {{ .retries }}
+    {{- if eq .component "backup" }}
+    # A run that hangs would block all later ones.
+    activeDeadlineSeconds: 43200
+    {{- end }}
     ttlSecondsAfterFinished: 604800
     template:
       metadata:
-        labels: {{- include "ha.labels" (list .root .component) | nindent 10 }}
+        labels: {{ merge (include "ha.labels" (list .root .component) | fromYaml) ($backup.podLabels | default dict) | toJson }}
+        annotations: {{ toJson ($backup.podAnnotations | default dict) }}
       spec: {{- include "ha.podBasics" $pod | nindent 8 }}
         restartPolicy: Never
         automountServiceAccountToken: false
@@ -77,5 +82,6 @@ spec:
           labels: { severity: warning, namespace: {{ quote .Release.Namespace }} }
           annotations:
             summary: "No backup of {{ $name }} has succeeded for {{ $maxAge }}, or kube-state-metrics is missing. Run: kubectl -n {{ .Release.Namespace }} logs -l app.kubernetes.io/component=backup"
+            runbook_url: "file:///opt/sentinel-ha/docs/kubernetes.md#back-up-and-restore"
 {{- end }}
 {{- end }}

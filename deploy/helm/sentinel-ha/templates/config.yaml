@@ -8,9 +8,7 @@ data:
   redis.conf: | {{- include "ha.redisConf" . | nindent 4 }}
   sentinel-pod.conf: | {{- include "ha.sentinelPodConf" . | nindent 4 }}
   redis-pod.conf: | {{- include "ha.redisPodConf" . | nindent 4 }}
-  {{- if regexFindAll "(?im)^ *appendonly +\\S+" (include "ha.redisConf" .) -1 | last | default "" | lower | contains "yes" }}
-  appendonly: ""
-  {{- end }}
+  persistence: {{ include "ha.persistence" . }}
   {{- if include "ha.hasProxy" . }}
   proxy-pod.conf: |
     sentinels {{ include "ha.supervisors" . | replace " " ":26379 " }}:26379

@@ -14,6 +14,8 @@ apiVersion: v1
 kind: Secret
 metadata:
   name: {{ include "ha.tokenSecret" . }}
+  # An upgrade that names it as the existing Secret would otherwise delete it.
+  annotations: { helm.sh/resource-policy: keep }
 data:
   {{- range list "http-token" "cluster-secret" }}
   {{ . }}: {{ get $existing . | default (randAlphaNum 48 | b64enc) }}
@@ -26,6 +28,7 @@ apiVersion: v1
 kind: Secret
 metadata:
   name: {{ include "ha.usersSecret" . }}
+  annotations: { helm.sh/resource-policy: keep }
 data:
   {{- range list "replication" "supervisor" "peer" "proxy" }}
   {{ . }}: {{ get $existing . | default (randAlphaNum 48 | b64enc) }}

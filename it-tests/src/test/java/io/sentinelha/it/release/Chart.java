@@ -15,11 +15,11 @@ final class Chart {
   static final Path DIRECTORY = CheckedCommand.ROOT.resolve("deploy/helm/sentinel-ha");
 
   private static final Pattern FILE =
-      Pattern.compile("(?m)^  ([\\w.-]+): (?:\"\"|\\|.*)\n((?:(?:    .*| *)\n)*+)");
+      Pattern.compile("(?m)^  ([\\w.-]+): (?:\\|.*\n)?((?:\\w+\n)?(?:(?:    .*| *)\n)*+)");
 
   private Chart() {}
 
-  static String render(Path directory, String values) throws IOException {
+  static String render(Path directory, String namespace, String values) throws IOException {
     Files.writeString(directory.resolve("base.yaml"), "auth: {password: secret}");
     Files.writeString(directory.resolve("values.yaml"), values);
     return CheckedCommand.run(
@@ -28,6 +28,7 @@ final class Chart {
         "template",
         "cache",
         DIRECTORY.toString(),
+        "--namespace=" + namespace,
         "--values=base.yaml,values.yaml");
   }
 

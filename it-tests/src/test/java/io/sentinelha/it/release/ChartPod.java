@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class ChartPod implements AutoCloseable {
 
-  static final String DOMAIN = ".default.svc.cluster.local";
+  /** A namespace may begin with a digit. */
+  static final String DOMAIN = ".4shop.svc.cluster.local";
 
   final String name;
   final String address;

@@ -45,7 +45,7 @@ final class ChartScriptsTest {
   private void createPods() throws IOException {
     network.open();
     NamespaceNetwork.Host host = network.addHost();
-    Map<String, String> files = Chart.files(Chart.render(directory, VALUES));
+    Map<String, String> files = Chart.files(Chart.render(directory, "4shop", VALUES));
     StringBuilder hosts =
         new StringBuilder(
             "127.0.0.1 localhost\n127.0.1.1 cache-redis-0.cache-headless" + ChartPod.DOMAIN + "\n");
@@ -194,7 +194,7 @@ final class ChartScriptsTest {
   private String runWithStub(String variables, String script) throws IOException {
     Path stub = Files.writeString(directory.resolve("sentinel"), "#!/bin/sh\necho \"$@\"; cat");
     Files.setPosixFilePermissions(stub, PosixFilePermissions.fromString("rwx------"));
-    for (var file : Chart.files(Chart.render(directory, "{}")).entrySet()) {
+    for (var file : Chart.files(Chart.render(directory, "4shop", "{}")).entrySet()) {
       Files.writeString(directory.resolve(file.getKey()), file.getValue());
     }
     return CheckedCommand.run(
@@ -230,6 +230,8 @@ final class ChartScriptsTest {
     "restore-latest, restore m m-20260102-030000.rdb --replace",
     "restore-20260101-030000, restore m m-20260101-030000.rdb --replace",
     "cache-restore-manual-x, Nothing was restored",
+    "list-20260101-030000, Nothing was restored",
+    "restore-latest-dry-run, Nothing was restored",
     "x, Nothing was restored"
   })
   void theNameOfARestoreJobSelectsTheBackup(String job, String output) throws IOException {

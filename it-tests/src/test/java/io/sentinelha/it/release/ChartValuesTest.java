@@ -37,6 +37,8 @@ final class ChartValuesTest {
           replica: {podAntiAffinityPreset: required} | podAntiAffinityPreset
           tls: {enabled: true}                       | set tls.existingSecret
           writeSafety: none                          | writeSafety
+          auth: {enabled: false, users: [{name: a, rules: +get, existingSecret: s}]} | needs auth.enabled
+          {auth: {existingUsersSecret: s}, commonConfiguration: aclfile /x} | cannot be combined
           backup: {enabled: true}                    | needs backup.volume
           sentinel: {image: {tag: 1.1.0}}            | 1.2.0 or later
           auth: {users: [{name: peer, rules: +get, existingSecret: s}]} | is reserved
@@ -158,7 +160,7 @@ final class ChartValuesTest {
   }
 
   private String render(String values) throws IOException {
-    return Chart.render(directory, values);
+    return Chart.render(directory, "default", values);
   }
 
   @Test
@@ -171,6 +173,20 @@ final class ChartValuesTest {
         """))
         .contains("\"mirror.test/redis:", "\"own.test/sentinel-ha:", "{\"name\":\"login\"}")
         .contains("storageClassName: \"fast\"", "storageClassName: \"slow\"");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      {}                                                                          | aof
+      commonConfiguration: appendonly no                                          | rdb
+      replica: {persistence: {enabled: false}}                                    | none
+      {replica: {persistence: {enabled: false}}, commonConfiguration: save 60 1}  | rdb
+      """)
+  void theStartScriptKnowsWhichFilesAreCurrent(String values, String kind) throws IOException {
+    assertThat(Chart.files(render(values))).containsEntry("persistence", kind + "\n");
   }
 
   @Test

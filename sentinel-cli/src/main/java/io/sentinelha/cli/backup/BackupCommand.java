@@ -108,7 +108,10 @@ public final class BackupCommand extends ClientCommand {
     try {
       result =
           path.isPresent()
-              ? save(source, path.get(), series.flatMap(BackupDirectory::newest).orElse(path.get()))
+              ? save(
+                  source,
+                  path.get(),
+                  series.flatMap(s -> s.previous(Path.of(file))).orElse(path.get()))
               : download(source, new FileOutputStream(FileDescriptor.out));
     } catch (UncheckedIOException e) {
       throw cannotWrite(isStream ? "standard output" : file, requireNonNull(e.getCause()));
@@ -116,7 +119,7 @@ public final class BackupCommand extends ClientCommand {
       throw cannotWrite(file, e);
     }
     report(name, source, file, result);
-    series.ifPresent(directory -> directory.keep(keep.orElseThrow(), Path.of(file)));
+    series.ifPresent(directory -> directory.keep(keep.orElseThrow(), Path.of(file), err()));
     return 0;
   }
 
@@ -150,7 +153,7 @@ public final class BackupCommand extends ClientCommand {
   private static CommandFailedException kept(Path path, String why) {
     return new CommandFailedException(
         TextValidator.visible(
-            "no backup was made, and %s was kept, because %s. Choose another name, or add --force"
+            "no backup was made, and %s was kept, because %s. Back up elsewhere, move that file away, or add --force"
                 .formatted(path, why)));
   }
 

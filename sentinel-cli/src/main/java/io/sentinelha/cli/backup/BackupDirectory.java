@@ -4,6 +4,7 @@ import io.sentinelha.cli.base.CommandFailedException;
 import io.sentinelha.core.engine.TextValidator;
 import io.sentinelha.resp.lines.IoReason;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -30,12 +31,13 @@ record BackupDirectory(Path directory, String master) {
     return URLEncoder.encode(master, StandardCharsets.UTF_8) + "-";
   }
 
-  /** The oldest first. */
-  private List<Path> backups() {
+  /** The oldest first. Those from a clock that was ahead are left alone. */
+  private List<Path> before(Path next) {
     Pattern name = Pattern.compile(Pattern.quote(prefix()) + "\\d{8}-\\d{6}\\.rdb");
     try (Stream<Path> files = Files.list(directory)) {
       return files
           .filter(file -> name.matcher("" + file.getFileName()).matches())
+          .filter(file -> file.compareTo(next) < 0)
           .sorted()
           .toList();
     } catch (IOException e) {
@@ -44,16 +46,16 @@ record BackupDirectory(Path directory, String master) {
     }
   }
 
-  Optional<Path> newest() {
-    return backups().stream().reduce((older, newer) -> newer);
+  Optional<Path> previous(Path next) {
+    return before(next).stream().reduce((older, newer) -> newer);
   }
 
-  /** The backup that was just made stays, even if the clock was once ahead. */
-  void keep(int count, Path made) {
-    List<Path> others = backups().stream().filter(file -> !file.equals(made)).toList();
+  void keep(int count, Path made, PrintWriter log) {
+    List<Path> others = before(made);
     for (Path file : others.subList(0, Math.max(0, others.size() - (count - 1)))) {
       try {
         Files.deleteIfExists(file);
+        log.println(TextValidator.visible("deleted " + file));
       } catch (IOException e) {
         throw new CommandFailedException(
             TextValidator.visible(

@@ -31,7 +31,7 @@ record DataFiles(Map<String, String> directives) {
             ConfigTokens.split(line).orElse(List.of()).stream()
                 .map(ConfigTokens::toAnyText)
                 .toList();
-        if (tokens.size() != 2) {
+        if (tokens.size() < 2) {
           continue;
         }
         String name = tokens.get(0).toLowerCase(Locale.ROOT);
@@ -64,11 +64,14 @@ record DataFiles(Map<String, String> directives) {
     return Path.of(directives.getOrDefault("dir", "."));
   }
 
-  /** With an append-only file, the server ignores a snapshot. */
+  /**
+   * With an append-only file, the server ignores a snapshot. Without save points, a snapshot is
+   * only what its last full sync has left.
+   */
   boolean exist() {
     return directives.getOrDefault("appendonly", "no").equalsIgnoreCase("yes")
         ? has("appenddirname", "appendonlydir") || has("appendfilename", "appendonly.aof")
-        : has("dbfilename", "dump.rdb");
+        : !"".equals(directives.get("save")) && has("dbfilename", "dump.rdb");
   }
 
   private boolean has(String directive, String standard) {

@@ -16,6 +16,8 @@ final class DataFilesTest {
     "'', dump.rdb, true",
     "'', other.rdb, false",
     "DBFILENAME \"other.rdb\", other.rdb, true",
+    "save \"\", dump.rdb, false",
+    "save 60 1, dump.rdb, true",
     "appendonly yes, dump.rdb, false",
     "appendonly yes, appendonlydir, true",
     "appendonly yes, appendonly.aof, true"

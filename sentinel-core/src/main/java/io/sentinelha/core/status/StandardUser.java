@@ -16,7 +16,7 @@ public enum StandardUser {
       "&* +ping +hello +client|setname +subscribe +psubscribe +sentinel|get-master-addr-by-name"
           + " +sentinel|master +sentinel|masters +sentinel|sentinels +sentinel|replicas"
           + " +sentinel|slaves"),
-  REPLICATION("+psync +replconf +ping", ""),
+  REPLICATION("+psync +sync +replconf +ping", ""),
   SUPERVISOR(
       "&__sentinel__:hello +ping +info +publish +subscribe +multi +exec +client|setname"
           + " +client|list +config|get +acl|list +acl|cat "
