@@ -202,7 +202,11 @@ final class RestoreMistakesTest {
   void keepDeletesOnlyTheOldestBackupsOfThisMasterAndOnlyAfterASuccess() throws IOException {
     Path series = Files.createDirectory(folder.resolve("series"));
     List<String> others =
-        List.of("m-20200102-000000.rdb", "m-by-hand.rdb", "m-29990101-000000.rdb", "n-20100101-000000.rdb");
+        List.of(
+            "m-20200102-000000.rdb",
+            "m-by-hand.rdb",
+            "m-29990101-000000.rdb",
+            "n-20100101-000000.rdb");
     Files.copy(Path.of(file), series.resolve("m-20200101-000000.rdb"));
     for (String name : others) {
       Files.copy(Path.of(file), series.resolve(name));
