@@ -130,6 +130,8 @@ public final class HookCommand {
     private boolean hasRole(SupervisorPoll.Result result) {
       String role = result.answer().stream().findFirst().orElse("");
       if (role.equals("failover")) {
+        err()
+            .println("forcing a failover, because this node has no data and all replicas are back");
         try {
           result.witness().orElseThrow().request("FAILOVER", master.get());
         } catch (CommandFailedException e) {

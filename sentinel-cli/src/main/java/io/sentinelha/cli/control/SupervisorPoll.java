@@ -58,7 +58,8 @@ final class SupervisorPoll {
         Set<String> voters = votes.computeIfAbsent(answer, any -> new HashSet<>());
         voters.add(id);
         if (2 * voters.size() > size) {
-          return new Result(answer, Optional.of(supervisor), String.join(" ", answer), true);
+          return new Result(
+              answer, Optional.of(supervisor), "a majority answers " + answer.get(0), true);
         }
       } catch (CommandFailedException e) {
         obstacles.add(e.text().replaceFirst("^TRYAGAIN ", ""));

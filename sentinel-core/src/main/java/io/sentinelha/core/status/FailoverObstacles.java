@@ -292,7 +292,7 @@ record FailoverObstacles(
     }
     String remedy;
     if (reason.startsWith(Restraint.PAUSED)) {
-      remedy = "wait, or end the pause";
+      remedy = "end the pause";
     } else if (!master.node().isDown()) {
       return Finding.warning("paused", text, "wait");
     } else if (reason.equals(Restraint.REPLICAS_RECEIVE_WRITES)) {

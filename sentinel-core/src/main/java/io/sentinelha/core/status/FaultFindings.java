@@ -91,7 +91,8 @@ final class FaultFindings {
             why ->
                 Finding.critical(
                         "writes-would-fail",
-                        "clients could not write after a failover: " + why,
+                        "if the master failed now, clients could not write after the failover: "
+                            + why,
                         "repair those replicas, or wait for their sync; stop no other server until then")
                     .causing(Impact.FAILOVER));
   }

@@ -112,7 +112,8 @@ public final class Rejections {
           + " make them reconnect with CLIENT KILL USER";
     }
     return LOGIN.matcher(refusal).matches()
-        ? "correct auth-user and auth-pass, or sentinel-pass if it is a supervisor"
+        ? "if only it refuses, give it the password of the others; a second master is then erased,"
+            + " so copy its data first. Otherwise correct auth-user and auth-pass, or sentinel-pass"
         : "check which program listens at that address, and see its log";
   }
 }

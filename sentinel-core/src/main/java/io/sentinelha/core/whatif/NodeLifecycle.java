@@ -10,6 +10,7 @@ import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.core.whatif.NodeAnswer.Kind;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Decides in which role a data node starts, whether it is usable, and how it stops. */
 public record NodeLifecycle(Confirmations group, NodeAddress node) {
@@ -69,7 +70,17 @@ public record NodeLifecycle(Confirmations group, NodeAddress node) {
     if (areRunning && master().node().isDown() && group.promotable().findAny().isEmpty()) {
       return NodeAnswer.of(Kind.FAILOVER);
     }
-    return tryAgain(why + "If none will return, run 'sentinel remove-replica' for each");
+    String missing =
+        candidates.stream()
+            .filter(replica -> !group.answers(replica))
+            .map(replica -> replica.address().toString())
+            .collect(Collectors.joining(" and "));
+    return tryAgain(
+        why
+            + (missing.isEmpty()
+                ? "See 'sentinel status'"
+                : "Start %s; only for one whose data is gone for good, run 'sentinel remove-replica'"
+                    .formatted(missing)));
   }
 
   /** The role of a running node, once this supervisor and the master can rely on this process. */
