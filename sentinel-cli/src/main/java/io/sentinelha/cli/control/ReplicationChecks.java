@@ -191,12 +191,9 @@ final class ReplicationChecks {
     long progress = begin;
     while (true) {
       JsonNode now = target.status(name);
-      List<String> linked = linked(now);
       String master = now.path("address").asText();
       List<String> missing =
-          linked(before).stream()
-              .filter(n -> !linked.contains(n) && !isExcused(n, master))
-              .toList();
+          unlinked(before, now).stream().filter(n -> !isExcused(n, master)).toList();
       if (missing.isEmpty()) {
         return;
       }
@@ -212,6 +209,19 @@ final class ReplicationChecks {
       }
       LockSupport.parkNanos(POLL.toNanos());
     }
+  }
+
+  /**
+   * The nodes that were linked and are not now. A former master that announces another address is
+   * listed under that one instead.
+   */
+  static List<String> unlinked(JsonNode before, JsonNode now) {
+    List<String> linked = linked(now);
+    boolean isComplete = linked.size() >= linked(before).size();
+    List<String> listed = nodes(now).map(node -> node.path("address").asText()).toList();
+    return linked(before).stream()
+        .filter(node -> !linked.contains(node) && (listed.contains(node) || !isComplete))
+        .toList();
   }
 
   private boolean isExcused(String node, String master) {

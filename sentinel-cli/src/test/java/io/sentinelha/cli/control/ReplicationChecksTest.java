@@ -1,0 +1,35 @@
+package io.sentinelha.cli.control;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class ReplicationChecksTest {
+
+  private static JsonNode group(String states) {
+    ObjectNode group = JsonNodeFactory.instance.objectNode();
+    ArrayNode nodes = group.putArray("nodes");
+    for (String node : states.split(" ")) {
+      nodes.addObject().put("address", node.split("=")[0]).put("state", node.split("=")[1]);
+    }
+    return group;
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "b=ok old=ok, ''",
+    "b=ok renamed=ok, ''",
+    "b=ok renamed=down, old",
+    "b=ok old=down new=ok, old",
+    "b=ok, old"
+  })
+  void aFormerMasterMayReplicateUnderAnotherAddress(String now, String missing) {
+    assertThat(String.join(" ", ReplicationChecks.unlinked(group("old=ok b=ok"), group(now))))
+        .isEqualTo(missing);
+  }
+}
