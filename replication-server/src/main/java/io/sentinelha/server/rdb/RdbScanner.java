@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
+import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,9 +64,14 @@ public final class RdbScanner {
 
   /** Reads the header. */
   public RdbScanner(RdbInput in) throws IOException {
+    this(in, length -> length);
+  }
+
+  /** For a server in which a string of a given length takes more memory than that. */
+  public RdbScanner(RdbInput in, LongUnaryOperator stringMemory) throws IOException {
     this.in = in;
     this.version = RdbVersion.read(in);
-    this.values = new RdbValueSkipper(in, version);
+    this.values = new RdbValueSkipper(in, version, stringMemory);
   }
 
   /** Returns the next key, or null once the end has been reached and the checksum verified. */

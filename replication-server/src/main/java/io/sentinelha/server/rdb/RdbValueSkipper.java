@@ -1,12 +1,13 @@
 package io.sentinelha.server.rdb;
 
 import java.io.IOException;
+import java.util.function.LongUnaryOperator;
 
 /**
  * Passes over values without decoding them, in constant memory. Each method returns a low estimate
  * of the memory that a server needs for what it passed.
  */
-record RdbValueSkipper(RdbInput in, RdbVersion version) {
+record RdbValueSkipper(RdbInput in, RdbVersion version, LongUnaryOperator stringMemory) {
 
   /** The least that a server adds to an element of a hash table or a skip list. */
   private static final int ELEMENT_OVERHEAD = 16;
@@ -22,7 +23,7 @@ record RdbValueSkipper(RdbInput in, RdbVersion version) {
       return elements(2, Long.BYTES);
     }
     return switch (type) {
-      case RdbTypes.STRING -> 1 + in.skipString();
+      case RdbTypes.STRING -> 1 + string();
       case RdbTypes.HASH_ZIPMAP,
           RdbTypes.LIST_ZIPLIST,
           RdbTypes.SET_INTSET,
@@ -32,7 +33,7 @@ record RdbValueSkipper(RdbInput in, RdbVersion version) {
           RdbTypes.ZSET_LISTPACK,
           RdbTypes.SET_LISTPACK,
           RdbTypes.HASH_TIMED_LISTPACK_PRERELEASE ->
-          in.skipString();
+          string();
       case RdbTypes.LIST, RdbTypes.SET, RdbTypes.LIST_QUICKLIST -> elements(1, 0);
       case RdbTypes.HASH -> elements(2, 0);
       case RdbTypes.ZSET_2 -> elements(1, Double.BYTES);
@@ -45,7 +46,7 @@ record RdbValueSkipper(RdbInput in, RdbVersion version) {
       }
       case RdbTypes.HASH_TIMED_LISTPACK -> {
         in.i64();
-        yield in.skipString();
+        yield string();
       }
       case RdbTypes.STREAM,
           RdbTypes.STREAM_2,
@@ -56,6 +57,10 @@ record RdbValueSkipper(RdbInput in, RdbVersion version) {
       case RdbTypes.ARRAY -> 1 + array();
       default -> throw unknown(type);
     };
+  }
+
+  private long string() throws IOException {
+    return stringMemory.applyAsLong(in.skipString());
   }
 
   private RdbException unknown(int type) {
@@ -85,7 +90,7 @@ record RdbValueSkipper(RdbInput in, RdbVersion version) {
   private long element(int strings) throws IOException {
     long memory = ELEMENT_OVERHEAD;
     for (int i = 0; i < strings; i++) {
-      memory += in.skipString();
+      memory += string();
     }
     return memory;
   }
@@ -147,7 +152,7 @@ record RdbValueSkipper(RdbInput in, RdbVersion version) {
         in.i64();
         memory += Long.BYTES;
       } else if (tag == 0 || tag == 3) {
-        memory += in.skipString();
+        memory += string();
       } else {
         throw in.corrupt("unknown tag of an array element: " + tag);
       }
@@ -163,7 +168,7 @@ record RdbValueSkipper(RdbInput in, RdbVersion version) {
         case 1, 2 -> in.length();
         case 3 -> in.i32();
         case 4 -> in.i64();
-        case 5 -> memory += in.skipString();
+        case 5 -> memory += string();
         default -> throw in.corrupt("unknown opcode in module data: " + kind);
       }
     }

@@ -3,6 +3,7 @@ package io.sentinelha.server.rdb;
 import io.sentinelha.resp.Slice;
 import io.sentinelha.server.store.HeapEntry;
 import io.sentinelha.server.store.Items;
+import io.sentinelha.server.store.LargeArrays;
 import io.sentinelha.server.store.Value;
 import io.sentinelha.server.store.collection.EncodingLimits;
 import java.io.IOException;
@@ -28,7 +29,9 @@ public final class RdbVerifier {
   public RdbVerifier(
       RdbInput forKeys, RdbInput forValues, EncodingLimits limits, long maxDecodedBytes)
       throws IOException {
-    this.scanner = new RdbScanner(forKeys);
+    this.scanner =
+        new RdbScanner(
+            forKeys, length -> LargeArrays.padded((int) Math.min(length, Integer.MAX_VALUE)));
     this.in = forValues;
     this.values = new RdbValueReader(limits, forValues);
     this.maxDecodedBytes = maxDecodedBytes;
