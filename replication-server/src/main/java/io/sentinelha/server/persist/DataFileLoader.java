@@ -64,6 +64,7 @@ final class DataFileLoader {
   /** The replication position marks of the most recently read AOF. */
   private AofPositionMarks.Reader marks = new AofPositionMarks.Reader();
 
+  private @Nullable LoadSequence startup;
   private boolean open;
   private boolean beganWithAof;
   private boolean isLoading;
@@ -178,10 +179,19 @@ final class DataFileLoader {
   /** See {@link Persistence#load}. */
   void load() {
     Deque<Source> sources = settings.appendOnly.value() ? openAof() : only(this::startingDump);
-    new LoadSequence(engine, sources).slice(this::started);
+    startup = new LoadSequence(engine, sources);
+    startup.slice(this::started);
+  }
+
+  /** Its slices follow each other without a pause, so they would keep the engine's thread alive. */
+  void cancelStartup() {
+    if (startup != null) {
+      startup.cancel();
+    }
   }
 
   private void started(@Nullable IOException failure) {
+    startup = null;
     long millis = engine.clock().millis() - progress.startedMillis();
     try {
       if (failure != null) {

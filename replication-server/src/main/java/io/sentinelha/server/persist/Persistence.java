@@ -224,8 +224,8 @@ public final class Persistence implements CommandFamily {
       return;
     }
     log.error(
-        "Cannot load the master's RDB after dropping the old data: {}. Exiting. The data files are"
-            + " unchanged, so a restart loads what they had",
+        "Cannot load the master's RDB after dropping the old data: {}. Exiting. Any data files are"
+            + " unchanged, and a restart loads them",
         failure.getMessage());
     engine.shutdown().fail();
   }
@@ -304,6 +304,7 @@ public final class Persistence implements CommandFamily {
 
   /** Cancels any save and syncs the AOF. The last task on the engine's thread. */
   public void close() {
+    loader.cancelStartup();
     if (fromDisk != null) {
       fromDisk.cancel();
     }

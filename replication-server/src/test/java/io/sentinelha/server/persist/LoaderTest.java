@@ -9,19 +9,24 @@ import io.sentinelha.server.engine.DataEngine;
 import io.sentinelha.server.engine.TestEngine;
 import io.sentinelha.server.keyspace.Database;
 import io.sentinelha.server.keyspace.FunctionSources;
+import io.sentinelha.server.persist.load.IncrementalFileLoader;
 import io.sentinelha.server.persist.load.LoadListener;
 import io.sentinelha.server.persist.load.LoadProgress;
+import io.sentinelha.server.persist.load.LoadSequence;
 import io.sentinelha.server.persist.load.RdbKeyInserter;
 import io.sentinelha.server.rdb.RdbBatch;
 import io.sentinelha.server.rdb.RdbBuilder;
 import io.sentinelha.server.rdb.RdbEntry;
 import io.sentinelha.server.rdb.RdbInput;
 import io.sentinelha.server.rdb.RdbReader;
+import io.sentinelha.server.rdb.RdbScanner;
 import io.sentinelha.server.store.HeapEntry;
 import io.sentinelha.server.store.Items;
 import io.sentinelha.server.store.collection.HashValue;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -99,5 +104,42 @@ final class LoaderTest {
     assertThat(served.find("new".getBytes(UTF_8))).isNotNull();
     assertThat(served.keys().size()).isEqualTo(1);
     assertThat(aside.get(0).keys().size()).isZero();
+  }
+
+  @Test
+  void aCancelledSequenceTakesNoFurtherStep() {
+    TestEngine server = new TestEngine(CommandFamilies.all());
+    List<String> calls = new ArrayList<>();
+    IncrementalFileLoader endless =
+        new IncrementalFileLoader() {
+          @Override
+          public boolean step(long endNanos) {
+            calls.add("step");
+            return false;
+          }
+
+          @Override
+          public void cancel() {
+            calls.add("cancel");
+          }
+        };
+    LoadSequence sequence =
+        new LoadSequence(server.engine, new ArrayDeque<>(List.of(() -> endless)));
+
+    sequence.slice(failure -> calls.add("end"));
+    server.pass(1);
+    sequence.cancel();
+    server.pass(10);
+
+    assertThat(calls).containsExactly("step", "step", "cancel");
+  }
+
+  @Test
+  void theEstimateOfAnUndecodedValueIncludesThePaddingOfItsStrings() throws IOException {
+    byte[] dump = RdbBuilder.version(10).key(0, "k").string("value").end();
+    RdbScanner scanner =
+        new RdbScanner(RdbInput.of(new ByteArrayInputStream(dump), dump.length), length -> 1_000);
+
+    assertThat(scanner.next()).extracting(RdbScanner.Key::memory).isEqualTo(1_001L);
   }
 }

@@ -23,6 +23,7 @@ public final class LoadSequence {
   private final Deque<Source> sources;
 
   private @Nullable IncrementalFileLoader stage;
+  private boolean isCancelled;
 
   /** Takes the sources from the head of the queue. Opening one may put another at the head. */
   public LoadSequence(CommandServer server, Deque<Source> sources) {
@@ -32,6 +33,9 @@ public final class LoadSequence {
 
   /** Loads for one time slice, and schedules the next. {@code onEnd} gets null on success. */
   public void slice(Consumer<@Nullable IOException> onEnd) {
+    if (isCancelled) {
+      return;
+    }
     server.updateTime();
     IOException failure = null;
     boolean finished = true;
@@ -64,7 +68,9 @@ public final class LoadSequence {
     }
   }
 
-  private void cancel() {
+  /** Ends the load without calling its listener. */
+  public void cancel() {
+    isCancelled = true;
     if (stage != null) {
       stage.cancel();
     }

@@ -205,7 +205,7 @@ final class MasterLink
   }
 
   private void beginLoading() {
-    log.info("MASTER <-> REPLICA sync: Loading DB in memory while serving the current data");
+    log.info("MASTER <-> REPLICA sync: Loading DB in memory");
     stage = MasterLinkStage.LOADING;
   }
 

@@ -84,7 +84,7 @@ final class RdbReceiver {
   private void loaded(@Nullable IOException failure) {
     if (failure != null) {
       String why = ReplicationHandshake.printable(String.valueOf(failure.getMessage()));
-      listener.unusable("Internal error in RDB: cannot load the master's RDB: " + why);
+      listener.unusable("Cannot load the master's RDB: " + why);
     } else if (dump.isComplete()) {
       finished = true;
       listener.complete(load);
