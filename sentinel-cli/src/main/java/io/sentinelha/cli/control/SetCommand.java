@@ -65,6 +65,9 @@ public final class SetCommand extends ClientCommand {
             out(),
             "SetList",
             "repeat it for those that are down. Redis Sentinel rejects settings that only Sentinel HA has");
+    if (change.changesLogin()) {
+      LoginCheck.run(target, name, err());
+    }
     return 0;
   }
 }

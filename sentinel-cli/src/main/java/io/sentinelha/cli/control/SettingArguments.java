@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  *
  * @param quorum the new quorum, if the settings have one
  */
-record SettingArguments(List<String> values, Optional<Long> quorum) {
+record SettingArguments(List<String> values, Optional<Long> quorum, boolean changesLogin) {
 
   private static final Map<String, Long> UNITS =
       Map.of("<ms>", Durations.MILLISECOND, "<s>", Durations.SECOND);
@@ -26,6 +26,7 @@ record SettingArguments(List<String> values, Optional<Long> quorum) {
   static SettingArguments parse(List<String> given, Function<String, RuntimeException> usageError) {
     List<String> values = new ArrayList<>(given);
     Optional<Long> quorum = Optional.empty();
+    boolean changesLogin = false;
     int at = 0;
     while (at < values.size()) {
       String name = values.get(at).toLowerCase(Locale.ROOT);
@@ -51,9 +52,10 @@ record SettingArguments(List<String> values, Optional<Long> quorum) {
       } else if (name.equals("quorum")) {
         quorum = Optional.of(quorum(value, usageError));
       }
+      changesLogin |= name.equals("auth-user") || name.equals("auth-pass");
       at = last + 1;
     }
-    return new SettingArguments(List.copyOf(values), quorum);
+    return new SettingArguments(List.copyOf(values), quorum, changesLogin);
   }
 
   static long quorum(String value, Function<String, RuntimeException> usageError) {
