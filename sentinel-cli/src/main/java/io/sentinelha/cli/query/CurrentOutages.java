@@ -5,6 +5,7 @@ import io.sentinelha.cli.base.CommandFailedException;
 import io.sentinelha.cli.base.ConnectionOptions;
 import io.sentinelha.cli.base.RemedyConnection;
 import io.sentinelha.cli.base.ResultPrinter;
+import io.sentinelha.core.status.RoughDuration;
 import java.io.PrintWriter;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -67,7 +68,7 @@ record CurrentOutages(List<JsonNode> masters, List<DiagnosticFinding> problems) 
               + master.path("name").asText()
               + ", as seen by the contacted supervisor");
       for (JsonNode moment : master.path("outage")) {
-        String ago = DiagnosticFinding.duration(moment.path("agoMillis").asLong());
+        String ago = RoughDuration.of(moment.path("agoMillis").asLong());
         ResultPrinter.line(out, "  %7s ago  %s", ago, TimelineEntryFormatter.of(moment, names));
       }
       out.println();

@@ -5,6 +5,7 @@ import io.sentinelha.cli.base.CommandFailedException;
 import io.sentinelha.cli.base.RemedyConnection;
 import io.sentinelha.cli.query.GroupStatusReplies.SupervisorMasterView;
 import io.sentinelha.core.status.RemedyCommands;
+import io.sentinelha.core.status.RoughDuration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -162,8 +163,7 @@ final class Diagnosis {
         .forEach(finding -> found.add(report.finding(connection, "", finding).withPrefix(who)));
     long ahead = report.clockAheadMillis();
     if (Math.abs(ahead) > CLOCK_TOLERANCE_MILLIS) {
-      String gap =
-          DiagnosticFinding.duration(Math.abs(ahead)) + (ahead > 0 ? " ahead of" : " behind");
+      String gap = RoughDuration.of(Math.abs(ahead)) + (ahead > 0 ? " ahead of" : " behind");
       String text = who + "has a clock " + gap + " this machine's, which distorts timelines";
       add(DiagnosticFinding.ADVICE, "clock", "", text, "run NTP on both");
     }

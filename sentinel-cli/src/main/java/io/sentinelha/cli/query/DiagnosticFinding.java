@@ -2,7 +2,7 @@ package io.sentinelha.cli.query;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.sentinelha.core.status.DriftFindings;
-import java.time.Duration;
+import io.sentinelha.core.status.RoughDuration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -80,14 +80,6 @@ record DiagnosticFinding(
   String sentence() {
     return (master.isEmpty() ? "" : master + ": ")
         + text
-        + (forMillis == null ? "" : " (for " + duration(forMillis) + ")");
-  }
-
-  static String duration(long millis) {
-    Duration time = Duration.ofMillis(millis);
-    if (time.toMinutes() < 2) {
-      return time.toSeconds() + " s";
-    }
-    return time.toHours() < 2 ? time.toMinutes() + " min" : time.toHours() + " h";
+        + (forMillis == null ? "" : " (for " + RoughDuration.of(forMillis) + ")");
   }
 }

@@ -131,7 +131,7 @@ final class ExplanationFormatter {
             .findFirst()
             .orElse("");
     return switch (main.text("cause")) {
-      case "ordered" -> "an operator requested it";
+      case "ordered" -> "an operator, or a start or stop hook, requested it";
       case "no-term" -> "a lossless master needs a new term at setup and after a restart";
       case "unseen" -> "unknown to the supervisors that replied";
       case "went-back" -> "it restarted with missing data, or its data could not be verified";

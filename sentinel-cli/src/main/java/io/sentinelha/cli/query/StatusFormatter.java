@@ -209,7 +209,10 @@ record StatusFormatter(PrintWriter out, boolean hasColours, Terminal terminal) {
     String state =
         node.path("secondMaster").asBoolean() ? "second-master" : node.path("state").asText();
     switch (state) {
-      case "down" -> row(role, address, RED, "DOWN" + facts);
+      case "down" -> {
+        String down = node.path("running").asBoolean() ? "running, but counts as DOWN" : "DOWN";
+        row(role, address, RED, down + facts);
+      }
       case "second-master" -> row(role, address, RED, "takes writes as a master" + facts);
       case "unlinked" -> row(role, address, YELLOW, "not replicating" + facts);
       default -> {

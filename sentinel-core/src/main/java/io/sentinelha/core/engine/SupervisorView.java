@@ -408,6 +408,13 @@ public record SupervisorView(
     public boolean isDown() {
       return downSince >= 0;
     }
+
+    /** Whether it replies to pings. One that lost its data or refuses the login is down anyway. */
+    public boolean isRunning(long now) {
+      return link.connected()
+          && link.lastReply() > downSince
+          && now - link.lastReply() < LinkView.LATELY_MILLIS;
+    }
   }
 
   /**

@@ -281,10 +281,10 @@ record FailoverObstacles(
   private Finding blocked(Restraint restraint) {
     String reason = restraint.reason();
     String text =
-        "%s another %s s (%s)"
+        "%s another %s (%s)"
             .formatted(
                 restraint.isProtective() ? "postponed for at most" : "blocked for",
-                (restraint.until() - facts.now()) / 1_000,
+                RoughDuration.of(restraint.until() - facts.now()),
                 reason);
     if (reason.equals(Restraint.LOGIN_REFUSED)) {
       return Finding.warning("paused", text, "put its password in MASTER_PASSWORD, and run")

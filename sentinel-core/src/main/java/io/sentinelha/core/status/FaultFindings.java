@@ -114,7 +114,12 @@ final class FaultFindings {
             .or(this::disagreement)
             .or(this::failedAttempt)
             .or(this::overdue);
-    String down = "master " + master.node().address() + " is DOWN";
+    String down =
+        "master "
+            + master.node().address()
+            + (master.node().isRunning(facts.now())
+                ? " is running, but counts as DOWN"
+                : " is DOWN");
     if (obstacle.isEmpty()) {
       return Finding.critical(
           "failing-over",

@@ -7,7 +7,6 @@ import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.core.whatif.Confirmations;
-import java.time.Duration;
 import java.util.Optional;
 
 /** Finds what is wrong with one replica. */
@@ -112,7 +111,11 @@ final class ReplicaFindings {
             .lastSwitch()
             .apply(facts.master().name())
             .filter(change -> change.former().equals(at.toString()))
-            .map(change -> "; it was the master until the failover " + ago(change.age()))
+            .map(
+                change ->
+                    "; it was the master until the failover that began "
+                        + RoughDuration.of(change.age().toMillis())
+                        + " ago")
             .orElse("");
     String text = "replica " + at + " is down" + past;
     if (facts.master().node().isDown() || Confirmations.awaitsTerm(facts.master().node())) {
@@ -121,13 +124,6 @@ final class ReplicaFindings {
     }
     return Finding.warning("replica-down", text, "start it; if it is gone for good")
         .withLastResort(remove(facts, replica));
-  }
-
-  private static String ago(Duration age) {
-    if (age.toMinutes() < 2) {
-      return Math.max(0, age.toSeconds()) + " s ago";
-    }
-    return age.toHours() < 2 ? age.toMinutes() + " min ago" : age.toHours() + " h ago";
   }
 
   private static Finding leftAlone(MasterFacts facts, NodeView replica, LeftAlone reason) {

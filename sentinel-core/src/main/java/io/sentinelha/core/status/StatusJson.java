@@ -116,6 +116,7 @@ public record StatusJson(SupervisorView view, long now, Confirmations.Evidence e
           .put("zone", orNull(master.zoneOf(node.address())))
           .put("role", isMaster ? "master" : "replica")
           .put("state", node.isDown() ? "down" : linked)
+          .put("running", node.isRunning(now))
           .put("version", ServerVersion.parse(node.infoText()).map(Object::toString).orElse(null))
           .put("lagBytes", lags.get(node.address()))
           .put("priority", node.priority())

@@ -180,6 +180,17 @@ final class FailoverPauseSimulationTest {
     assertThat(status).contains(REASON);
   }
 
+  @Test
+  void statusGivesALongPauseInMinutes() {
+    SimulationRun world = startedGroup(1, SETTINGS);
+    pauseFor(world, 1, 1_830_000);
+    SimulatedSupervisor asked = world.supervisor(1);
+
+    String status = StatusJson.of(HealthReport.of(asked.view(), asked.localNow()), "", 0);
+
+    assertThat(status).contains("blocked for another 30 min");
+  }
+
   private static Forecast.Outcome forecast(SimulationRun world) {
     SimulatedSupervisor asked = world.supervisor(1);
     return WhatIf.of(asked.view(), MASTER, asked.localNow()).orElseThrow().outcome();

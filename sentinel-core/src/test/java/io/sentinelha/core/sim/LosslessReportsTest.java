@@ -55,6 +55,21 @@ final class LosslessReportsTest {
   }
 
   @Test
+  void aMasterThatCameBackEmptyCountsAsDownButIsNotReportedAsSilent() {
+    group.server(1).kill();
+    group.server(3).kill();
+    world.run(5_000);
+    assertThat(status()).contains("\"master\",\"state\":\"down\",\"running\":false");
+
+    group.server(1).restart(SimulatedDataServer.StartupData.EMPTY);
+    world.run(5_000);
+
+    assertThat(status())
+        .contains(
+            "\"master\",\"state\":\"down\",\"running\":true", "is running, but counts as DOWN");
+  }
+
+  @Test
   void theFirstViewIsNeitherAnAbortedFailoverNorAnOperatorsCommand() {
     assertThat(leadersLastRecord())
         .returns(Account.Outcome.KEPT, Account::outcome)
