@@ -16,7 +16,6 @@ import io.sentinelha.server.persist.file.SavedReplicationPosition;
 import io.sentinelha.server.persist.load.FullSyncLoad;
 import io.sentinelha.server.persist.load.LoadListener;
 import io.sentinelha.server.persist.load.LoadProgress;
-import io.sentinelha.server.persist.load.RdbSpoolStream;
 import io.sentinelha.server.persist.snapshot.SnapshotOutput;
 import io.sentinelha.server.persist.snapshot.SnapshotRunner;
 import io.sentinelha.server.rdb.RdbVersion;
@@ -25,8 +24,6 @@ import java.io.InputStream;
 import java.nio.file.FileSystem;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -51,9 +48,6 @@ public final class Persistence implements CommandFamily {
   private static final CommandError SHUTDOWN_FAILED =
       CommandError.of("ERR Errors trying to SHUTDOWN. Check logs.");
 
-  /** How often to poll whether a received RDB file has been synced. */
-  private static final long POLL_MILLIS = 5;
-
   public static final String VOLATILE = "none";
   public static final String SURVIVES_REBOOT = "reboot";
 
@@ -66,15 +60,10 @@ public final class Persistence implements CommandFamily {
   private final AofWriter aof;
   private final AofRewriter rewrites;
   private final DataFileLoader loader;
+  private final DataReplacer replacer;
   private final Executor syncHelper;
   private @Nullable LoadProgress syncProgress;
   private boolean replicaSnapshotRunning;
-
-  /** The running load of a full sync for which the old data has been dropped. */
-  private @Nullable FullSyncLoad fromDisk;
-
-  /** The file of the most recent full sync. */
-  private @Nullable RdbSpoolStream installed;
 
   /**
    * Creates the command family.
@@ -92,6 +81,7 @@ public final class Persistence implements CommandFamily {
     AofFiles files = new AofFiles(settings, snapshotHelper);
     rewrites = new AofRewriter(engine, settings, snapshots, encoders, aof, files);
     loader = new DataFileLoader(engine, settings, snapshotHelper, aof, files, rewrites, saves);
+    replacer = new DataReplacer(engine, settings, saves, rewrites, loader);
   }
 
   @Override
@@ -189,58 +179,7 @@ public final class Persistence implements CommandFamily {
    */
   public void install(FullSyncLoad load, boolean keepsFile, InstallListener listener)
       throws IOException {
-    RdbSpoolStream file = load.file();
-    if (file == null || !load.isOnDisk()) {
-      replaceData(load, stopWriting(), keepsFile, listener);
-      return;
-    }
-    long size = Files.size(file.path());
-    InputStream in = Files.newInputStream(file.path());
-    log.info("MASTER <-> REPLICA sync: Dropping the current data to load the verified file");
-    boolean appends = stopWriting();
-    loader.beginWithoutData(size);
-    fromDisk =
-        load.loadFromDisk(
-            in,
-            loader.progress(),
-            failure -> loadedFromDisk(failure, appends, keepsFile, listener));
-  }
-
-  /** Returns whether the AOF was enabled. */
-  private boolean stopWriting() {
-    boolean appends = rewrites.isEnabled();
-    saves.cancel();
-    rewrites.disable();
-    return appends;
-  }
-
-  private void loadedFromDisk(
-      @Nullable IOException failure, boolean appends, boolean keepsFile, InstallListener listener) {
-    FullSyncLoad load = Objects.requireNonNull(fromDisk);
-    fromDisk = null;
-    if (failure == null) {
-      loader.end();
-      replaceData(load, appends, keepsFile, listener);
-      return;
-    }
-    log.error(
-        "Cannot load the master's RDB after dropping the old data: {}. Exiting. Any data files are"
-            + " unchanged, and a restart loads them",
-        failure.getMessage());
-    engine.shutdown().fail();
-  }
-
-  private void replaceData(
-      FullSyncLoad load, boolean appends, boolean keepsFile, InstallListener listener) {
-    listener.adoptHistory(load);
-    engine.replace(load.databases());
-    engine.databases().libraries().clear();
-    engine.databases().libraries().addAll(load.functions());
-    if (appends) {
-      rewrites.restart();
-    }
-    keepSyncFile(load, keepsFile);
-    listener.installed(load);
+    replacer.install(load, keepsFile, listener);
   }
 
   /** Whether the AOF or save points keep the data on disk. */
@@ -252,63 +191,11 @@ public final class Persistence implements CommandFamily {
     return syncProgress != null && syncProgress.isActive();
   }
 
-  /** Makes the received file this server's RDB file as soon as it is synced. */
-  private void keepSyncFile(FullSyncLoad load, boolean keepsFile) {
-    RdbSpoolStream file = load.file();
-    if (file == null) {
-      return;
-    }
-    if (!keepsFile) {
-      load.deleteFile();
-    } else {
-      installed = file;
-      keepWhenSynced(load, file, saves.completedCount(), engine.changes());
-    }
-  }
-
-  private void keepWhenSynced(
-      FullSyncLoad load, RdbSpoolStream file, long saveCount, long changes) {
-    switch (file.state()) {
-      case WRITING -> pollAgain(load, file, saveCount, changes);
-      case SYNCED -> {
-        if (file != installed || saveCount != saves.completedCount()) {
-          load.deleteFile(); // A newer RDB file exists.
-        } else if (saves.isRunning()) {
-          pollAgain(load, file, saveCount, changes); // The running save may supersede it.
-        } else {
-          keepNow(load, file.path(), changes);
-        }
-      }
-      default -> log.debug("The master's RDB was not kept on disk");
-    }
-  }
-
-  private void pollAgain(FullSyncLoad load, RdbSpoolStream file, long saveCount, long changes) {
-    engine.scheduler().after(POLL_MILLIS, () -> keepWhenSynced(load, file, saveCount, changes));
-  }
-
-  private void keepNow(FullSyncLoad load, Path file, long changes) {
-    try {
-      Files.move(file, settings.rdbFile(), StandardCopyOption.ATOMIC_MOVE);
-      saves.received(changes);
-    } catch (IOException e) {
-      log.error(
-          "Cannot rename the master's RDB {} to {}: {}. That file is out of date until"
-              + " the next save",
-          file,
-          settings.rdbFile(),
-          e.toString());
-      load.deleteFile();
-    }
-  }
-
   /** Cancels any save and syncs the AOF. The last task on the engine's thread. */
   public void close() {
     loader.cancelStartup();
-    if (fromDisk != null) {
-      fromDisk.cancel();
-    }
-    stopWriting();
+    replacer.cancel();
+    replacer.stopWriting();
   }
 
   // --- For replication ---
