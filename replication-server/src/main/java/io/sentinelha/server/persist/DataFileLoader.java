@@ -272,7 +272,12 @@ final class DataFileLoader {
   private IncrementalFileLoader openAof(
       Path path, ServerClient client, boolean isLast, Deque<Source> following) throws IOException {
     if (!Files.exists(path)) {
-      throw new IOException(path + ": the AOF manifest lists this file, but it does not exist");
+      throw new IOException(
+          path
+              + ": the AOF manifest lists this file, but it does not exist. Restore it from a backup."
+              + " If another server of the group is the master and has the data, you can instead move "
+              + path.getParent()
+              + " away, to start empty and synchronize");
     }
     progress.beginFile(Files.size(path));
     boolean mayTruncate = isLast && settings.loadTruncated.value();
