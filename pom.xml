@@ -41,7 +41,7 @@
     <!-- The JUnit tags of each test tier (docs/testing.md). Without -Dtier, all tests run. -->
     <second-tier.tags>slow | redis | linux</second-tier.tags>
     <first-tier.tags>!(${second-tier.tags})</first-tier.tags>
-    <!-- The number of test JVMs in the modules whose tests often wait for a server or a timeout. -->
+    <!-- The number of test JVMs in the modules whose tests often wait, or that others wait for. -->
     <unit.forks>1</unit.forks>
     <!-- Most tests end before the optimizing compiler would pay off. -->
     <jit.test.args>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</jit.test.args>

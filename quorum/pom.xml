@@ -15,6 +15,7 @@
   <properties>
     <!-- The model checks run long enough for the optimizing compiler. -->
     <jit.test.args/>
+    <forkCount>${unit.forks}</forkCount>
   </properties>
 
   <dependencies>

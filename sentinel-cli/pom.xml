@@ -12,6 +12,10 @@
   <name>Sentinel HA: sentinel-cli</name>
   <description>The command line: daemon, demo and queries; one runnable jar.</description>
 
+  <properties>
+    <forkCount>${unit.forks}</forkCount>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.sentinelha</groupId>

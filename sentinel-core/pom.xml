@@ -12,6 +12,11 @@
   <name>Sentinel HA: sentinel-core</name>
   <description>The supervisor: configuration, engine, links, commands, state, runtime.</description>
 
+  <properties>
+    <!-- The simulations run long enough for the optimizing compiler. -->
+    <jit.test.args/>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.sentinelha</groupId>

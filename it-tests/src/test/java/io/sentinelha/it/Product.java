@@ -32,6 +32,7 @@ public final class Product {
       if (!"first".equals(System.getProperty("tier"))) {
         makeArchive("run");
         makeArchive("server");
+        makeArchive("ask");
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sentinelha.quorum.roster.RosterModel.Plan;
 import io.sentinelha.quorum.roster.RosterModel.VoteRule;
 import io.sentinelha.testkit.Slow;
+import io.sentinelha.testkit.Soak;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -31,8 +32,12 @@ final class RosterModelTest {
   }
 
   static Stream<Arguments> worlds() {
+    // Three concurrent changes have several times the states of all other cases together.
+    Map<String, RosterChange> concurrent =
+        Soak.choose(
+            Map.of("a", ADD_D, "b", REMOVE_C), Map.of("a", ADD_D, "b", REMOVE_C, "c", ADD_E));
     return Stream.of(
-        Arguments.of(3, Map.of("a", ADD_D, "b", REMOVE_C, "c", ADD_E), Set.of()),
+        Arguments.of(3, concurrent, Set.of()),
         Arguments.of(3, Map.of("a", ADD_D), Set.of("a", "b", "c")),
         Arguments.of(3, Map.of("a", REMOVE_C, "b", ADD_D), Set.of("c")),
         Arguments.of(3, Map.of("a", ADD_D, "d", ADD_E), Set.of("b", "d")),

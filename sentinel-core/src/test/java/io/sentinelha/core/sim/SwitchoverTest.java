@@ -12,6 +12,7 @@ import io.sentinelha.core.engine.HelloMessage;
 import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.testkit.Slow;
+import io.sentinelha.testkit.Soak;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -296,13 +297,14 @@ final class SwitchoverTest {
   }
 
   /**
-   * Injects the fault at every millisecond until the old master is demoted, then at every fifth.
+   * Injects the fault at every millisecond until the old master is demoted, then at every fifth. CI
+   * takes a third of these moments.
    */
   @ParameterizedTest
   @EnumSource(Fault.class)
   @Slow
   void switchoverSurvivesEveryFaultAtEveryStep(Fault fault) {
-    for (int moment = 0; moment < 120; moment += moment < 40 ? 1 : 5) {
+    for (int moment = 0; moment < 120; moment += (moment < 40 ? 1 : 5) * Soak.choose(3, 1)) {
       acknowledged.clear();
       replies.clear();
       longestPause = 0;

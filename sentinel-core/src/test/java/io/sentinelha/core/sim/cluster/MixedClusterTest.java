@@ -8,6 +8,7 @@ import io.sentinelha.quorum.roster.ClusterStatus;
 import io.sentinelha.quorum.roster.NodeName;
 import io.sentinelha.quorum.roster.Roster;
 import io.sentinelha.testkit.Slow;
+import io.sentinelha.testkit.Soak;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -109,7 +110,7 @@ final class MixedClusterTest {
   @ValueSource(ints = {3, 4, 5})
   @Slow
   void anEpochHasOneLeaderAlsoWithARedisSentinel(int count) {
-    for (int seed = 1; seed <= 150; seed++) {
+    for (int seed = 1; seed <= Soak.choose(50, 500); seed++) {
       world = new MembershipSimulation(seed);
       List<Node> n = joined(count, MANUAL);
       RedisSentinelVoter plain = joinedBy("p", n);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.sim.run.RunOutcome;
 import io.sentinelha.testkit.Slow;
+import io.sentinelha.testkit.Soak;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.Test;
 @Slow
 final class RandomClusterTest {
 
-  private static final int WORLDS = 500;
+  private static final int WORLDS = Soak.choose(150, 2_000);
 
   @Test
   void noInvariantIsViolated() {

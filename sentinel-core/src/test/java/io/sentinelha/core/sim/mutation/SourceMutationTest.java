@@ -48,6 +48,15 @@ final class SourceMutationTest {
         .allSatisfy(one -> assertThatCode(() -> Mutant.mutated(one)).doesNotThrowAnyException());
   }
 
+  /** Some of them lie beyond the seeds that CI simulates. */
+  @Test
+  @Slow
+  void theSeedsThatDetectMutationsPassWithoutThem() {
+    assertThat(LATE.values())
+        .allSatisfy(
+            seed -> assertThat(MutantEntryPoint.brokenRule(seed)).as("seed %d", seed).isEmpty());
+  }
+
   @Test
   @Slow
   void everyMutationIsFound() {
