@@ -1,4 +1,4 @@
-package io.sentinelha.it.bundled;
+package io.sentinelha.it.memory;
 
 import static io.sentinelha.it.Waits.WAIT_MILLIS;
 import static org.assertj.core.api.Assertions.assertThat;
