@@ -65,7 +65,7 @@ mutations: ## insert deliberate bugs and show how many seeds it takes to detect 
 	bin/sim --mutations
 
 check-protocol: ## model-check the failover protocol with larger bounds than the tests use
-	$(MVN) -q test-compile -pl quorum
+	$(MVN) -q test-compile -pl quorum -am
 	java -XX:+UseSerialGC -Xmx3g -cp quorum/target/classes:quorum/target/test-classes io.sentinelha.quorum.view.check.LargeBounds
 
 chaos: ## inject random faults into containers for MINUTES (default 30) from SEED (default 1)

@@ -25,7 +25,14 @@ jobs:
       - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
-      - run: make soak
+      - uses: actions/setup-java@v6
+        with:
+          distribution: temurin
+          # The last one is the default.
+          java-version: |
+            25
+            17
+      - run: JAVA25_HOME=$JAVA_HOME_25_X64 make soak
       - uses: actions/upload-artifact@v7
         if: failure()
         with:
