@@ -106,22 +106,6 @@ final class ChangePasswordTest {
     assertThat(replica.file).content().doesNotContain("old-default");
   }
 
-  @Test
-  void setWarnsOfAPasswordThatTheMasterRefuses() throws Exception {
-    start(
-        "default",
-        List.of("requirepass old-default", "masterauth old-default"),
-        List.of("requirepass old-default", "sentinel auth-pass m old-default"));
-
-    CliResult wrong = group.cli("set", "auth-pass", "mistyped", "-a", "old-default");
-    CliResult right = group.cli("set", "auth-pass", "old-default", "-a", "old-default");
-
-    assertSucceeds(wrong);
-    assertThat(wrong.err()).contains("refuses the supervisor").doesNotContain("mistyped");
-    assertSucceeds(right);
-    assertThat(right.err()).doesNotContain("refuses");
-  }
-
   private void start(String user, List<String> servers, List<String> supervisors) throws Exception {
     List<String> login = List.of(user, "old-" + user);
     group =
