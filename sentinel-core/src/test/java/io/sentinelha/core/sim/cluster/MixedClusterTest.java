@@ -116,8 +116,10 @@ final class MixedClusterTest {
       RedisSentinelVoter plain = joinedBy("p", n);
       String cluster = n.get(0).roster().cluster();
       long end = world.now + 60_000;
-      campaign(plain, cluster, end);
-      while (world.now < end) {
+      long latest = world.now + 300_000;
+      campaign(plain, cluster, latest);
+      // Faults can deny a majority for the whole minute, and a run without a leader checks nothing.
+      while (world.now < (world.elections == 0 ? latest : end)) {
         disturb(n, plain);
         world.run(world.random.nextInt(3_000));
       }
