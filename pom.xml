@@ -45,6 +45,8 @@
     <unit.forks>1</unit.forks>
     <!-- Most tests end before the optimizing compiler would pay off. -->
     <jit.test.args>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</jit.test.args>
+    <!-- For the modules whose tests compute for minutes. -->
+    <long.jit.test.args>@../test-kit/jit.options</long.jit.test.args>
     <errorprone.args>-XepDisableWarningsInGeneratedCode</errorprone.args>
 
     <archunit.version>1.5.0</archunit.version>
@@ -343,6 +345,7 @@
       </activation>
       <properties>
         <jit.test.args/>
+        <long.jit.test.args/>
       </properties>
     </profile>
     <profile>

@@ -97,8 +97,9 @@
             <runOrder>reversealphabetical</runOrder>
             <argLine>${jvm.test.args} -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</argLine>
             <environmentVariables>
-              <!-- The servers run for seconds, too short for the optimizing compiler to pay off. -->
-              <SENTINEL_JAVA_OPTS>-XX:TieredStopAtLevel=1</SENTINEL_JAVA_OPTS>
+              <!-- The servers run for seconds, too short for the optimizing compiler to pay off,
+                   and most of their start-up code for any compiler. -->
+              <SENTINEL_JAVA_OPTS>-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=4</SENTINEL_JAVA_OPTS>
               <!-- The tests build their images locally and pull none, so the two Testcontainers
                    features that need an image are off. The tests remove their own containers. -->
               <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>

@@ -13,8 +13,7 @@
   <description>Epochs, votes, ballots and objective-down counting: pure values, JDK only.</description>
 
   <properties>
-    <!-- The model checks run long enough for the optimizing compiler. -->
-    <jit.test.args/>
+    <jit.test.args>${long.jit.test.args}</jit.test.args>
     <forkCount>${unit.forks}</forkCount>
   </properties>
 

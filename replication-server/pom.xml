@@ -13,6 +13,7 @@
   <description>The bundled in-memory server: data, commands, persistence, replication.</description>
 
   <properties>
+    <jit.test.args>${long.jit.test.args}</jit.test.args>
     <forkCount>${unit.forks}</forkCount>
   </properties>
 

@@ -13,8 +13,7 @@
   <description>The supervisor: configuration, engine, links, commands, state, runtime.</description>
 
   <properties>
-    <!-- The simulations run long enough for the optimizing compiler. -->
-    <jit.test.args/>
+    <jit.test.args>${long.jit.test.args}</jit.test.args>
   </properties>
 
   <dependencies>
