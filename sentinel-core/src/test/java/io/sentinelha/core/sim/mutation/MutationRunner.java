@@ -53,15 +53,13 @@ public final class MutationRunner {
         : MutantEntryPoint.brokenRule(seed).isEmpty();
   }
 
-  /** Tests the mutations in parallel and reports the results in list order. */
+  /** Tests all mutations in parallel and reports the results in list order. */
   static List<Detection> detectAll(
-      List<SourceMutation> mutations,
-      Map<String, Integer> firstGuesses,
-      Consumer<Detection> listener) {
+      Map<String, Integer> firstGuesses, Consumer<Detection> listener) {
     ExecutorService pool = Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors());
     try {
       List<Future<Detection>> running = new ArrayList<>();
-      for (SourceMutation mutation : mutations) {
+      for (SourceMutation mutation : SourceMutation.ALL) {
         running.add(
             pool.submit(() -> detect(mutation, firstGuesses.getOrDefault(mutation.name(), 1))));
       }
@@ -82,8 +80,7 @@ public final class MutationRunner {
   public static void main(String[] args) {
     System.out.println("| mutation | rule that it breaks | seeds until caught | caught by |");
     System.out.println("| --- | --- | ---: | --- |");
-    List<Detection> all =
-        detectAll(SourceMutation.ALL, Map.of(), one -> System.out.println(one.row()));
+    List<Detection> all = detectAll(Map.of(), one -> System.out.println(one.row()));
     System.exit(all.stream().allMatch(one -> one.seed.isPresent()) ? 0 : 1);
   }
 }

@@ -4,10 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.sentinelha.testkit.Slow;
-import io.sentinelha.testkit.Soak;
-import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -60,17 +57,10 @@ final class SourceMutationTest {
             seed -> assertThat(MutantEntryPoint.brokenRule(seed)).as("seed %d", seed).isEmpty());
   }
 
-  /** Each mutant is compiled and runs cold, so CI takes every third. */
   @Test
   @Slow
   void everyMutationIsFound() {
-    List<SourceMutation> sample =
-        IntStream.range(0, SourceMutation.ALL.size())
-            .filter(index -> index % Soak.choose(3, 1) == 0)
-            .mapToObj(SourceMutation.ALL::get)
-            .toList();
-
-    assertThat(MutationRunner.detectAll(sample, LATE, one -> System.out.println(one.row())))
+    assertThat(MutationRunner.detectAll(LATE, one -> System.out.println(one.row())))
         .hasSizeGreaterThanOrEqualTo(15)
         .allSatisfy(one -> assertThat(one.seed()).as(one.mutation().name()).isPresent());
   }
