@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.Cli;
+import io.sentinelha.it.CountingClient;
 import io.sentinelha.it.DataServers;
 import io.sentinelha.it.Product;
 import io.sentinelha.it.Query;
@@ -53,11 +54,11 @@ final class RollingRestartTest {
       for (int key = 0; key < KEYS; key++) {
         Query.ok(group.master().port, "SET", "key:" + key, "value");
       }
-      try (CountingClient client = new CountingClient(group.startProxy().port())) {
+      try (CountingClient client = CountingClient.at(group.startProxy().port())) {
         for (ServerProcess server : order(group)) {
           restart(group, servers, server, client);
         }
-        client.awaitMore();
+        client.awaitBatches(1);
       }
     }
   }
@@ -70,7 +71,7 @@ final class RollingRestartTest {
       sentinel(group, "prestop --timeout 60s --node 127.0.0.1:" + server.port);
     }
     assertThat(server.terminate(END_SECONDS)).as(server.output()).isZero();
-    client.awaitMore();
+    client.awaitBatches(1);
     overwriteBacklog(group);
     long fullSyncs = fullSyncs(group);
     server.restart();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.sentinelha.it.Cli;
+import io.sentinelha.it.CountingClient;
 import io.sentinelha.it.Product;
 import io.sentinelha.it.Waits;
 import io.sentinelha.it.setup.Machine.Service;
@@ -46,6 +47,9 @@ final class SecuredMaintenanceTest {
   private final Map<String, String> oldPasswords = new HashMap<>();
   private InitializedGroup group;
 
+  /** The password that the writer logs in with. */
+  private volatile String appPassword = "";
+
   @BeforeAll
   void start(@TempDir Path directory) throws IOException {
     group = InitializedGroup.start(directory);
@@ -74,32 +78,33 @@ final class SecuredMaintenanceTest {
 
   @Test
   void passwordsChangeUnderWritesWithoutAFailedLoginOrABrokenLink() throws Exception {
-    try (ProxyWriter writer = new ProxyWriter(group, password("app"))) {
+    try (CountingClient writer = startWriter()) {
       List<String> links = replicationLinks();
       for (String user : USERS) {
         oldPasswords.put(user, password(user));
         Files.writeString(secret(user), "new-" + user + "\n");
         changePassword(user);
       }
-      writer.usePassword(password("app"));
+      appPassword = password("app");
+      awaitWritesThroughEveryProxy(writer);
       reloadProxies();
       assertThat(replicationLinks()).isEqualTo(links);
 
       Machine former = group.master();
       succeeds("switchover", NAME);
-      writer.awaitWritesThroughEveryProxy();
+      awaitWritesThroughEveryProxy(writer);
       assertThat(group.master()).isNotSameAs(former);
     }
     if (Soak.isOn()) {
       crashTheMaster();
     }
 
-    try (ProxyWriter writer = new ProxyWriter(group, password("app"))) {
+    try (CountingClient writer = startWriter()) {
       List<String> links = replicationLinks();
       for (String user : USERS) {
         changePassword(user, "--finish", "--yes");
       }
-      writer.awaitWritesThroughEveryProxy();
+      awaitWritesThroughEveryProxy(writer);
       assertThat(replicationLinks()).isEqualTo(links);
     }
     assertNoFailedLogin();
@@ -107,8 +112,8 @@ final class SecuredMaintenanceTest {
     Machine master = group.master();
     Machine replica = group.machines().stream().filter(m -> !m.equals(master)).findAny().get();
     restart(Soak.choose(List.of(replica), group.machines()));
-    try (ProxyWriter writer = new ProxyWriter(group, password("app"))) {
-      writer.awaitWritesThroughEveryProxy();
+    try (CountingClient writer = startWriter()) {
+      awaitWritesThroughEveryProxy(writer);
     }
     assertNoFailedLogin();
     assertOldPasswordsAreRefused();
@@ -144,6 +149,19 @@ final class SecuredMaintenanceTest {
         .endsWith("replicaof " + next.address() + " 6379");
     former.start(Service.REDIS);
     group.awaitFormed();
+  }
+
+  /** Logs in to each proxy in turn. */
+  private CountingClient startWriter() throws IOException {
+    appPassword = password("app");
+    List<Machine> machines = group.machines();
+    return CountingClient.reconnecting(
+        n -> group.connect(machines.get(n % machines.size()), Service.PROXY, "app", appPassword));
+  }
+
+  /** Afterwards, no connection from before the call is left. */
+  private void awaitWritesThroughEveryProxy(CountingClient writer) {
+    writer.awaitBatches(group.machines().size() + 1);
   }
 
   private static String hook(Machine machine, String... arguments) throws IOException {
