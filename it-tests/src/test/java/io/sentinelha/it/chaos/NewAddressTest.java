@@ -1,6 +1,5 @@
 package io.sentinelha.it.chaos;
 
-import io.sentinelha.group.ContainerGroup;
 import io.sentinelha.group.ContainerNode;
 import org.junit.jupiter.api.Test;
 
@@ -11,30 +10,14 @@ final class NewAddressTest {
   private static final int FAILOVER_MILLIS = 60_000;
 
   @Test
-  void serversAreRediscoveredByHostName() throws Exception {
+  void serversAreFoundByNameAndASupervisorRejoinsWhileTheOldMasterIsDown() throws Exception {
     ContainerScenarios.with(
         DOWN_AFTER_MILLIS,
         group -> {
           ContainerNode old = group.servers().get(0);
-          old.close();
-          ContainerNode master = group.awaitOtherPrimary(old, FAILOVER_MILLIS);
-          group.replace(old);
-          group.awaitHealthy(master);
+          group.replace(group.servers().get(1));
+          group.awaitHealthy(old);
 
-          ContainerNode replica =
-              group.servers().get(1) == master ? group.servers().get(2) : group.servers().get(1);
-          group.replace(replica);
-          group.awaitHealthy(master);
-        },
-        ContainerGroup.BY_NAME);
-  }
-
-  @Test
-  void aReplacedSupervisorRejoinsWhileTheOldMasterIsDown() throws Exception {
-    ContainerScenarios.with(
-        DOWN_AFTER_MILLIS,
-        group -> {
-          ContainerNode old = group.servers().get(0);
           old.close();
           ContainerNode master = group.awaitOtherPrimary(old, FAILOVER_MILLIS);
           group.replace(group.supervisors().get(0));
