@@ -2,6 +2,8 @@ package io.sentinelha.it;
 
 import io.sentinelha.group.GroupSettings;
 import io.sentinelha.group.ProcessGroup;
+import io.sentinelha.group.ServerProcess;
+import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -81,9 +83,32 @@ public final class GroupBuilder {
               + " ms is too short for a test with @SharesCores;"
               + " remove the annotation, or use Product.patientGroup()");
     }
-    return ProcessGroup.start(
-        new ProcessGroup.Setup(
-            supervisors, servers, downAfterMillis, failoverTimeoutMillis, lines, secrets),
-        directory);
+    ProcessGroup group =
+        ProcessGroup.start(
+            new ProcessGroup.Setup(
+                supervisors, servers, downAfterMillis, failoverTimeoutMillis, lines, secrets),
+            directory);
+    try {
+      if (SHARES_CORES) {
+        tolerateStalls(group);
+      }
+      return group;
+    } catch (IOException e) {
+      group.close();
+      throw e;
+    }
+  }
+
+  /** After a stall of 2 s, a supervisor would refuse switchovers and failovers for 30 s. */
+  private static void tolerateStalls(ProcessGroup group) throws IOException {
+    String command = "SENTINEL DEBUG tilt-period 1 tilt-trigger " + Product.PATIENT_MILLIS;
+    for (ServerProcess supervisor : group.supervisors()) {
+      try (RespClient client = group.supervisorAt(supervisor.port)) {
+        String reply = RespClient.text(client.call(command.split(" ")));
+        if (!reply.equals("OK")) {
+          throw new IOException(supervisor.name() + " replied to " + command + ": " + reply);
+        }
+      }
+    }
   }
 }

@@ -283,7 +283,7 @@ final class SocketTest {
 
   @Test
   void onlySilentClientsTimeOut() throws Exception {
-    start("--timeout", "1");
+    start("--timeout", "5");
     RawClient operator = client();
     operator.call("CLIENT", "PAUSE", "60000", "WRITE");
     RawClient paused = client();
@@ -294,6 +294,7 @@ final class SocketTest {
     String id = "id=" + idle.call("CLIENT", "ID").substring(1).strip() + " ";
 
     await()
+        .atMost(Duration.ofMinutes(1))
         .until(
             () -> {
               slow.sendRaw("x");

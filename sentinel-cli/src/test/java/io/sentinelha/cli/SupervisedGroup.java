@@ -1,5 +1,6 @@
 package io.sentinelha.cli;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.sentinelha.core.config.ConfigFile;
@@ -173,7 +174,7 @@ final class SupervisedGroup implements AutoCloseable {
     lines.add("sentinel down-after-milliseconds m 60000");
     lines.add("sentinel connection-refused-down-after-milliseconds m 100");
     lines.addAll(more);
-    supervisors.add(
+    Member supervisor =
         new Member(
             "supervisor" + supervisors.size(),
             lines,
@@ -181,7 +182,10 @@ final class SupervisedGroup implements AutoCloseable {
               ConfigSource source = ConfigSource.fromArguments(List.of(member.file.toString()));
               ConfigFile file = ConfigFile.open(source, Supervisor::newId);
               return Supervisor.start(file, SupervisorObserver.NONE, new Owner())::close;
-            }));
+            });
+    supervisors.add(supervisor);
+    // After a stall of 2 s, it would refuse switchovers for 30 s.
+    assertThat(supervisor.run("SENTINEL DEBUG tilt-period 1 tilt-trigger 60000")).isEqualTo("OK");
   }
 
   private record Owner() implements Supervisor.Owner {

@@ -8,13 +8,11 @@ import io.sentinelha.it.Cli;
 import io.sentinelha.it.GroupBuilder;
 import io.sentinelha.it.Product;
 import io.sentinelha.resp.client.RespClient;
-import io.sentinelha.testkit.SharesCores;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The command line warns of a switchover after which the old master could not replicate. */
-@SharesCores
 final class SwitchoverChecksTest {
 
   @TempDir private Path directory;
