@@ -125,8 +125,9 @@ final class RealDumpTest {
     };
   }
 
+  /** Each of the first three seeds has its own encodings. */
   static LongStream seeds() {
-    return LongStream.rangeClosed(1, Soak.choose(1, 10));
+    return LongStream.rangeClosed(1, Soak.choose(3, 10));
   }
 
   @ParameterizedTest(name = "seed {0}")
