@@ -11,7 +11,7 @@ permissions:
 jobs:
   soak:
     runs-on: ubuntu-latest
-    timeout-minutes: 340
+    timeout-minutes: 360
     # The same environment as the job "all" of ci.yml, which gives the reasons.
     container:
       image: buildpack-deps:bookworm-scm
@@ -32,7 +32,11 @@ jobs:
           java-version: |
             25
             17
-      - run: JAVA25_HOME=$JAVA_HOME_25_X64 make soak
+      # bin/test and the launcher look there, so the test groups run on a release's JVM.
+      - run: mkdir -p /opt/java && ln -s "$JAVA_HOME_25_X64" /opt/java/25
+      # Ends before the job's limit, which would cancel the upload too.
+      - run: make soak
+        timeout-minutes: 340
       - uses: actions/upload-artifact@v7
         if: failure()
         with:
