@@ -9,6 +9,7 @@ import io.sentinelha.server.config.ServerConfig;
 import io.sentinelha.server.engine.TestEngine;
 import io.sentinelha.testkit.RawClient;
 import io.sentinelha.testkit.Slow;
+import io.sentinelha.testkit.Soak;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -28,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 final class FuzzTest {
 
-  private static final long FRAMES = Long.getLong("fuzz.frames", 60_000);
+  private static final long FRAMES = Long.getLong("fuzz.frames", Soak.choose(60_000, 1_000_000));
   private static final long SEED = Long.getLong("fuzz.seed", 1);
   private static final int FRAMES_PER_CONNECTION = 2_000;
 

@@ -10,6 +10,7 @@ import io.sentinelha.it.DataServers;
 import io.sentinelha.it.Product;
 import io.sentinelha.it.Query;
 import io.sentinelha.resp.client.RespClient;
+import io.sentinelha.testkit.Soak;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -46,7 +47,7 @@ final class EmptyMasterTest {
     try (ProcessGroup group =
         Product.group(when.downAfterMillis).servers(servers).start(directory)) {
       fill(group);
-      for (int round = 1; round <= Integer.getInteger(ROUNDS, 1); round++) {
+      for (int round = 1; round <= Soak.count(ROUNDS, 1, 5); round++) {
         restartEmpty(group, when);
       }
     }

@@ -11,6 +11,7 @@ import io.sentinelha.it.DataServers;
 import io.sentinelha.it.Product;
 import io.sentinelha.it.Query;
 import io.sentinelha.resp.client.RespClient;
+import io.sentinelha.testkit.Soak;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -32,7 +33,7 @@ final class SyncReplicasTest {
   void theReplicaWithTheHighestOffsetHasEveryAcknowledgedWrite()
       throws IOException, InterruptedException {
     try (ProcessGroup group = start()) {
-      for (int round = 1; round <= Integer.getInteger(ROUNDS, 1); round++) {
+      for (int round = 1; round <= Soak.count(ROUNDS, 1, 5); round++) {
         killUnderWriters(group, "round" + round);
       }
     }

@@ -9,6 +9,7 @@ import io.sentinelha.it.Product;
 import io.sentinelha.it.Query;
 import io.sentinelha.it.Resources;
 import io.sentinelha.it.proxy.Switchovers;
+import io.sentinelha.testkit.Soak;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 final class ProxiedLibrariesTest {
 
-  private static final int SWITCHOVERS = Integer.getInteger("proxy.switchovers", 2);
+  private static final int SWITCHOVERS = Soak.count("proxy.switchovers", 2, 10);
   private static final int DOWN_AFTER_MILLIS = 3_000;
   private static final int FAILOVER_MILLIS = 10_000;
   private static final int WAIT_MILLIS = 120_000;

@@ -10,6 +10,7 @@ import io.sentinelha.it.Query;
 import io.sentinelha.testkit.NeedsRedis;
 import io.sentinelha.testkit.RealServer;
 import io.sentinelha.testkit.SharesCores;
+import io.sentinelha.testkit.Soak;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 @SharesCores
 final class ProxyComparisonTest {
   private static final int FIRST_SEED = Integer.getInteger("proxy.seed", 1);
-  private static final int SEEDS = Integer.getInteger("proxy.seeds", 1);
+  private static final int SEEDS = Soak.count("proxy.seeds", 1, 5);
   private static final String LAUNCHER = System.getProperty("proxy.launcher", Product.launcher());
 
   /** So long that a slow machine neither replaces the master nor aborts a switch. */

@@ -14,6 +14,7 @@ import io.sentinelha.resp.client.RespClient;
 import io.sentinelha.testkit.FreePorts;
 import io.sentinelha.testkit.NeedsRedis;
 import io.sentinelha.testkit.ServerBinary;
+import io.sentinelha.testkit.Soak;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -31,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @NeedsRedis
 final class ProxySwitchoverTest {
-  private static final int SWITCHOVERS = Integer.getInteger("proxy.switchovers", 3);
+  private static final int SWITCHOVERS = Soak.count("proxy.switchovers", 3, 20);
   private static final String SERVERS = System.getProperty("proxy.servers", "REDIS");
   private static final String SAFETY = System.getProperty("proxy.safety", "none");
 

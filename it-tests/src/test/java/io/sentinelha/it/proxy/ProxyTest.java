@@ -19,6 +19,7 @@ import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
 import io.sentinelha.testkit.FreePorts;
 import io.sentinelha.testkit.NeedsLinux;
+import io.sentinelha.testkit.Soak;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketException;
@@ -80,7 +81,7 @@ final class ProxyTest {
     try (RunningProxy proxy = RunningProxy.start(group);
         RespClient proxied = proxy.connect();
         RespClient direct = group.connect(group.master())) {
-      for (int seed = 0; seed < Integer.getInteger("proxy.seeds", 6); seed++) {
+      for (int seed = 0; seed < Soak.count("proxy.seeds", 6, 60); seed++) {
         assertThat(play(proxied, seed)).as("seed %d", seed).isEqualTo(play(direct, seed));
       }
     }

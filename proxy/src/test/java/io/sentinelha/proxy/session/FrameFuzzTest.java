@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.Unpooled;
 import io.sentinelha.resp.ProtocolException;
+import io.sentinelha.testkit.Soak;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** Feeds both scanners generated and damaged input, in pieces of every size. */
 final class FrameFuzzTest {
-  private static final int SEEDS = Integer.getInteger("fuzz.seeds", 2_000);
+  private static final int SEEDS = Soak.count("fuzz.seeds", 2_000, 50_000);
   private static final String ALPHABET = "*$%>|+-:_\r\n0129 \"a";
   private static final String INVALID = "invalid";
 

@@ -2,6 +2,7 @@ package io.sentinelha.proxy.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.testkit.Soak;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -52,7 +53,7 @@ final class SwitchAtEveryPointTest {
           "SUBSCRIBE x,RESET");
 
   static Stream<Arguments> generatedConversations() {
-    return IntStream.range(0, Integer.getInteger("proxy.seeds", 40))
+    return IntStream.range(0, Soak.count("proxy.seeds", 40, 400))
         .mapToObj(Random::new)
         .map(
             random ->

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.sentinelha.testkit.ForkedServer;
 import io.sentinelha.testkit.RawClient;
 import io.sentinelha.testkit.Slow;
+import io.sentinelha.testkit.Soak;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,7 +42,7 @@ final class FullServerTest {
   private long next;
 
   static Stream<String> types() {
-    String all = WHOLE ? "keys,string,list,hash,set,zset,stream" : "set";
+    String all = WHOLE || Soak.isOn() ? "keys,string,list,hash,set,zset,stream" : "set";
     return Stream.of(System.getProperty("memory.types", all).split(","));
   }
 
