@@ -98,6 +98,15 @@ final class RestartedDataTest {
     }
   }
 
+  /** Seed 12 drops ABSTTL from a RESTORE, which would leave its key one millisecond. */
+  @Test
+  void noRestoredKeyExpiresDuringAComparison() {
+    assertThat(new SequenceGenerator("restarts.txt").make(12, 600))
+        .filteredOn(step -> !step.isRest() && step.name().startsWith("restore"))
+        .isNotEmpty()
+        .noneMatch(step -> step.words().contains("1") && !step.words().contains("absttl"));
+  }
+
   /** A new write command needs a line in a grammar. */
   @Test
   void grammarsCoverEveryWriteCommand() {

@@ -6,15 +6,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.regex.Pattern;
 
 /** Generates command sequences from the grammars, deterministically for a seed. */
 final class SequenceGenerator {
-  /** A mutated TTL may be so short that the key expires between the two servers' replies. */
-  private static final Pattern SHORT_LIFE =
-      Pattern.compile(
-          "(^pexpire \\S+|^psetex \\S+| px) [1-9]\\d{0,3}( |$)|(^expire \\S+|^setex \\S+| ex) [1-9]( |$)");
-
   /** Commands that are never mutated, because the servers' data could legitimately diverge. */
   private static final Set<String> EXACT =
       Set.of(
@@ -128,7 +122,7 @@ final class SequenceGenerator {
           && !name.contains("rand") // A large negative count keeps a server busy for ever.
           && words.stream().noneMatch(word -> word.matches("x\\d"))) {
         mutate(words, values, random);
-        if (SHORT_LIFE.matcher(String.join(" ", words)).find()) {
+        if (hasShortLife(words)) {
           continue;
         }
       }
@@ -140,6 +134,21 @@ final class SequenceGenerator {
   }
 
   /** Mutates a valid command, usually into an invalid one. */
+  /** A mutated TTL may be so short that the key expires between the two servers' replies. */
+  private static boolean hasShortLife(List<String> words) {
+    for (int at = 1; at < words.size(); at++) {
+      String command = at == 2 ? words.get(0) : "";
+      String option = words.get(at - 1);
+      boolean isMillis = option.equals("px") || command.matches("h?pexpire|psetex|restore.*");
+      boolean isSeconds = option.equals("ex") || command.matches("h?expire|setex");
+      String word = words.get(at);
+      if ((isMillis && word.matches("[1-9]\\d{0,3}")) || (isSeconds && word.matches("[1-9]"))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   private static void mutate(
       List<String> words, ArgumentGenerator values, SplittableRandom random) {
     int at = 1 + random.nextInt(words.size());
