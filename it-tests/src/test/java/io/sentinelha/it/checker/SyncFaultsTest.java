@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 final class SyncFaultsTest {
 
-  /** By default only a sample of the faults runs; all of them take 15 minutes. */
+  /** By default only a sample of the faults runs; all of them take six minutes. */
   private static final boolean IS_THOROUGH =
       Soak.isOn() || System.getProperty("sync.faults") != null;
 
