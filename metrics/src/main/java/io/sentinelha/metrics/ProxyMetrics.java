@@ -16,8 +16,12 @@ import io.sentinelha.proxy.ProxyStatus;
 import io.sentinelha.proxy.session.SessionEffects.Incident;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
@@ -35,6 +39,7 @@ final class ProxyMetrics implements EndpointRoutes {
 
   private final PrometheusMeterRegistry registry =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+  private final Map<String, MasterMeters> masters = new HashMap<>();
   private final ProxyServer proxy;
   private final HttpAuthorizer access;
 
@@ -49,21 +54,45 @@ final class ProxyMetrics implements EndpointRoutes {
     Gauge.builder(PREFIX + "buffered.bytes", proxy, ProxyServer::bufferedBytes)
         .description("Memory in use of maxmemory-clients")
         .register(registry);
-    for (int i = 0; i < proxy.status().size(); i++) {
-      new MasterMeters(i).register();
+    updateMasters();
+  }
+
+  /** A reload adds and removes masters. */
+  private synchronized void updateMasters() {
+    Set<String> gone = new HashSet<>(masters.keySet());
+    for (ProxyStatus status : proxy.status()) {
+      gone.remove(status.name());
+      masters.computeIfAbsent(status.name(), name -> new MasterMeters(status)).update(status);
     }
+    masters.keySet().removeAll(gone);
+    registry.getMeters().stream()
+        .filter(meter -> gone.contains(meter.getId().getTag("master")))
+        .forEach(registry::remove);
   }
 
   private final class MasterMeters {
-    private final int index;
     private final Tags tags;
+    private final Timer latency;
+    private volatile ProxyStatus status;
 
-    MasterMeters(int index) {
-      this.index = index;
-      this.tags = Tags.of("master", proxy.status().get(index).name());
+    MasterMeters(ProxyStatus first) {
+      this.status = first;
+      this.tags = Tags.of("master", first.name());
+      this.latency =
+          Timer.builder(PREFIX + "latency")
+              .description("Time from a request to its reply, for a sample of the requests")
+              .tags(tags)
+              .serviceLevelObjectives(LATENCY_BUCKETS)
+              .register(registry);
+      register();
     }
 
-    void register() {
+    void update(ProxyStatus next) {
+      status = next;
+      proxy.onLatency(next.name(), nanos -> latency.record(nanos, TimeUnit.NANOSECONDS));
+    }
+
+    private void register() {
       gauge("master.up", "1 if the master takes connections", s -> s.available() ? 1 : 0);
       gauge("config.epoch", "The config epoch of the master in use", ProxyStatus::epoch);
       gauge("held", "1 while requests wait for a switchover", s -> s.held() ? 1 : 0);
@@ -73,13 +102,6 @@ final class ProxyMetrics implements EndpointRoutes {
       counter("requests", "Requests answered by a server", tags, ProxyStatus::requests);
       counter("switches", "Changes of the master", tags, ProxyStatus::switches);
       counter("hold.seconds", "Time spent holding requests", tags, s -> s.heldMillis() / 1000.0);
-      Timer latency =
-          Timer.builder(PREFIX + "latency")
-              .description("Time from a request to its reply, for a sample of the requests")
-              .tags(tags)
-              .serviceLevelObjectives(LATENCY_BUCKETS)
-              .register(registry);
-      proxy.onLatency(index, nanos -> latency.record(nanos, TimeUnit.NANOSECONDS));
       for (Incident incident : Incident.values()) {
         counter(
             "errors",
@@ -97,7 +119,7 @@ final class ProxyMetrics implements EndpointRoutes {
     }
 
     private void gauge(String name, String description, ToDoubleFunction<ProxyStatus> value) {
-      Gauge.builder(PREFIX + name, proxy, p -> value.applyAsDouble(p.status().get(index)))
+      Gauge.builder(PREFIX + name, this, meters -> value.applyAsDouble(meters.status))
           .description(description)
           .tags(tags)
           .register(registry);
@@ -105,7 +127,7 @@ final class ProxyMetrics implements EndpointRoutes {
 
     private void counter(
         String name, String description, Tags all, ToDoubleFunction<ProxyStatus> value) {
-      FunctionCounter.builder(PREFIX + name, proxy, p -> value.applyAsDouble(p.status().get(index)))
+      FunctionCounter.builder(PREFIX + name, this, meters -> value.applyAsDouble(meters.status))
           .description(description)
           .tags(all)
           .register(registry);
@@ -133,7 +155,10 @@ final class ProxyMetrics implements EndpointRoutes {
 
   private EndpointResponse read(EndpointRequest request) {
     return switch (String.join("/", request.path())) {
-      case "metrics" -> SupervisorMetrics.scrape(registry, request);
+      case "metrics" -> {
+        updateMasters();
+        yield SupervisorMetrics.scrape(registry, request);
+      }
       case "healthz" -> check(proxy.isAlive(), "the proxy's control thread is not responding");
       case "readyz" ->
           check(proxy.isReady(), "stopping, or no supervisor has named the master yet");

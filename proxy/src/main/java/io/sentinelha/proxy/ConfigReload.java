@@ -3,18 +3,29 @@ package io.sentinelha.proxy;
 import io.sentinelha.resp.config.Setting;
 import io.sentinelha.resp.config.Settings;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
- * Copies logins, certificates and limits from a newly read configuration into the running one.
+ * Copies masters, logins, certificates and limits from a newly read configuration into the running
+ * one.
  *
  * @param applied the names of the directives that have changed
  * @param needRestart the names of those that differ but cannot change
+ * @param added the masters that the proxy must begin to serve
+ * @param removed the names of those that it must stop serving
+ * @param refused why other masters cannot be added
  */
-record ConfigReload(List<String> applied, List<String> needRestart) {
+record ConfigReload(
+    List<String> applied,
+    List<String> needRestart,
+    List<MasterSection> added,
+    List<String> removed,
+    List<String> refused) {
   private static final Set<String> RELOADABLE =
       Set.of(
           "masteruser",
@@ -32,21 +43,50 @@ record ConfigReload(List<String> applied, List<String> needRestart) {
       Set.of("tls-port", "tls-replica-port", "tls-replication");
 
   static ConfigReload apply(ProxyConfig running, ProxyConfig next) {
-    ConfigReload reload = new ConfigReload(new ArrayList<>(), new ArrayList<>());
+    ConfigReload reload =
+        new ConfigReload(
+            new ArrayList<>(),
+            new ArrayList<>(),
+            new ArrayList<>(),
+            new ArrayList<>(),
+            new ArrayList<>());
     reload.copy(running.settings, next.settings);
-    for (MasterSection master : running.masters) {
-      next.masters.stream()
-          .filter(other -> other.name.equals(master.name))
-          .forEach(other -> reload.copy(master.settings, other.settings));
-    }
-    if (!names(running).equals(names(next))) {
-      reload.needRestart.add("master");
-    }
+    reload.copyMasters(running.masters, next.masters);
     return reload;
   }
 
-  private static Set<String> names(ProxyConfig config) {
-    return Set.copyOf(config.masters.stream().map(master -> master.name).toList());
+  private void copyMasters(List<MasterSection> running, List<MasterSection> next) {
+    List<String> names = next.stream().map(master -> master.name).toList();
+    running.stream()
+        .map(master -> master.name)
+        .filter(name -> !names.contains(name))
+        .forEach(removed::add);
+    running.removeIf(master -> removed.contains(master.name));
+    for (MasterSection master : next) {
+      Optional<MasterSection> same =
+          running.stream().filter(m -> m.name.equals(master.name)).findFirst();
+      // With reuse-port the kernel would accept the port, and mix the clients of both masters.
+      Optional<MasterSection> owner = running.stream().filter(master::overlaps).findFirst();
+      if (same.isPresent()) {
+        copy(same.get().settings, master.settings);
+      } else if (owner.isPresent()) {
+        refused.add(
+            refusal(master, owner.get().name + " keeps that port or socket until a restart"));
+      } else {
+        running.add(master);
+        added.add(master);
+      }
+    }
+    // As after a restart, because the port in moving-host stands for that of the first master.
+    running.sort(Comparator.comparing(master -> names.indexOf(master.name)));
+    if (!added.isEmpty() || !removed.isEmpty()) {
+      applied.add("master");
+    }
+  }
+
+  static String refusal(MasterSection master, String reason) {
+    return "Cannot add the master %s: %s. Correct that, and reload again"
+        .formatted(master.name, reason);
   }
 
   private void copy(Settings running, Settings next) {

@@ -20,7 +20,9 @@ import java.net.StandardSocketOptions;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,8 +38,10 @@ final class Listeners {
 
   private final ProxyResources resources;
   private final ProxyConfig config;
-  private final List<Channel> ports = new ArrayList<>();
-  private final List<UnixListener> sockets = new ArrayList<>();
+
+  /** What closes each port and socket of a master. */
+  private final Map<MasterService, List<Runnable>> closers = new HashMap<>();
+
   private boolean closed;
 
   Listeners(ProxyResources resources) {
@@ -61,8 +65,9 @@ final class Listeners {
         throw new ListenException(file, "another process listens on it: stop that one first", null);
       }
       int mode = Integer.parseInt(master.unixMode.value(), 8);
-      sockets.add(
-          UnixListener.open(resources.io, bootstrap(service, false, false), file, mode, ""));
+      UnixListener socket =
+          UnixListener.open(resources.io, bootstrap(service, false, false), file, mode, "");
+      closersOf(service).add(() -> socket.close(CLOSE_MILLIS));
       log.info("unixsocket of {}: {}", master.name, file);
     }
   }
@@ -99,7 +104,7 @@ final class Listeners {
           true);
     }
     for (Channel open : TcpListeners.open(resources.io, bootstrap, bind(tls), (int) port.value())) {
-      ports.add(open);
+      closersOf(service).add(() -> open.close().awaitUninterruptibly());
       log.info(
           "{} of {}: {}", port.name(), service.section.name, ClientEntry.text(open.localAddress()));
     }
@@ -131,9 +136,17 @@ final class Listeners {
     client.pipeline().addLast(new ProxiedClient(group, client, toReplicas));
   }
 
+  private List<Runnable> closersOf(MasterService service) {
+    return closers.computeIfAbsent(service, unused -> new ArrayList<>());
+  }
+
+  synchronized void close(MasterService service) {
+    closersOf(service).forEach(Runnable::run);
+    closers.remove(service);
+  }
+
   synchronized void close() {
     closed = true;
-    ports.forEach(port -> port.close().awaitUninterruptibly());
-    sockets.forEach(socket -> socket.close(CLOSE_MILLIS));
+    List.copyOf(closers.keySet()).forEach(this::close);
   }
 }

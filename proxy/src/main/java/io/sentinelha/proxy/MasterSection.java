@@ -82,6 +82,15 @@ final class MasterSection {
     return List.of(port, tlsPort, replicaPort, tlsReplicaPort);
   }
 
+  /** Whether both have a port or a Unix socket in common. */
+  boolean overlaps(MasterSection other) {
+    String socket = unixSocket.value();
+    return (!socket.isEmpty() && socket.equals(other.unixSocket.value()))
+        || ports().stream()
+            .map(LongSetting::value)
+            .anyMatch(port -> port != 0 && other.ports().stream().anyMatch(p -> p.value() == port));
+  }
+
   /** The address by which supervisors show this proxy to operators. */
   String addressAt(String host) {
     return ports().stream()

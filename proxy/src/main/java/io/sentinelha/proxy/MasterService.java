@@ -127,6 +127,9 @@ final class MasterService {
 
   /** Passes news to the router, and applies what follows from it. */
   void update(Consumer<MasterRouter> change) {
+    if (closed) {
+      return; // A late task of an I/O thread would open the probes again.
+    }
     long now = resources.nowMillis();
     router.tick(now);
     change.accept(router);
@@ -186,7 +189,12 @@ final class MasterService {
     }
     routes = next;
     busyGroups = groups.size();
-    groups.forEach((loop, group) -> loop.execute(() -> group.apply(next)));
+    onEachGroup(group -> group.apply(next));
+  }
+
+  /** Runs the task on each group's own thread. May be called on any thread. */
+  void onEachGroup(Consumer<SessionGroup> task) {
+    groups.forEach((loop, group) -> loop.execute(() -> task.accept(group)));
   }
 
   /** All sessions of one I/O thread are quiet under these routes. */

@@ -139,6 +139,11 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements Sessio
     settle();
   }
 
+  /** Closes the connection without waiting for replies. */
+  void abort() {
+    client.close();
+  }
+
   ClientEntry entry() {
     String address =
         client.localAddress() instanceof InetSocketAddress

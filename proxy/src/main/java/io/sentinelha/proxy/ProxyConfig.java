@@ -13,11 +13,12 @@ import io.sentinelha.resp.net.TlsSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /** A proxy's directives. Only {@link ConfigReload} changes them after the start. */
 public final class ProxyConfig {
   final Settings settings = new Settings();
-  final List<MasterSection> masters = new ArrayList<>();
+  final List<MasterSection> masters = new CopyOnWriteArrayList<>();
   final List<String> warnings = new ArrayList<>();
   final TlsSettings tls = TlsSettings.declare(settings);
 

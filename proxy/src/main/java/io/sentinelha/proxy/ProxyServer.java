@@ -2,7 +2,6 @@ package io.sentinelha.proxy;
 
 import io.sentinelha.resp.server.ListenException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -24,21 +23,25 @@ public final class ProxyServer implements AutoCloseable {
   /** Before shutdown-timeout ends, clients that have not moved get their last replies. */
   private static final long LAST_CALL_MILLIS = 500;
 
+  /** How long a new proxy that knows some of its masters waits for the others. */
+  private static final long UNKNOWN_MASTER_MILLIS = 5_000;
+
   private final ProxyConfig config;
   private final ProxyResources resources;
-  private final List<MasterService> services = new ArrayList<>();
   private final Listeners listeners;
-  private final List<MasterService> notListening = new ArrayList<>();
+  private final ServedMasters masters;
   private final CompletableFuture<Boolean> listening = new CompletableFuture<>();
   private final CountDownLatch drained = new CountDownLatch(1);
   private volatile List<ProxyStatus> status = List.of();
   private volatile long tickedAt;
+  private volatile boolean hasStarted;
   private volatile boolean stopping;
 
   private ProxyServer(ProxyConfig config) {
     this.config = config;
     this.resources = new ProxyResources(config);
     this.listeners = new Listeners(resources);
+    this.masters = new ServedMasters(resources, listeners);
   }
 
   /**
@@ -66,21 +69,9 @@ public final class ProxyServer implements AutoCloseable {
     resources.applyLimits();
     config.warnings.forEach(log::warn);
     for (MasterSection master : config.masters) {
-      MasterService service = new MasterService(resources, master);
-      services.add(service);
-      service.groups.values().forEach(SessionGroup::start);
-      if (config.sharesPorts()) {
-        notListening.add(service);
-        log.info(
-            "Not listening for {} until a supervisor names its master, because of reuse-port."
-                + " If this lasts, check the master's name, the login and the sentinels {}",
-            master.name,
-            master.supervisors());
-      } else {
-        listeners.open(service);
-      }
+      masters.add(master);
     }
-    status = services.stream().map(MasterService::status).toList();
+    publishStatus();
     var control = resources.control;
     control.scheduleWithFixedDelay(this::tick, 0, TICK_MILLIS, TimeUnit.MILLISECONDS);
     control.scheduleWithFixedDelay(
@@ -89,14 +80,21 @@ public final class ProxyServer implements AutoCloseable {
         resources::refreshOutgoingTls, TLS_REFRESH_SECONDS, TLS_REFRESH_SECONDS, TimeUnit.SECONDS);
   }
 
-  /** Takes over the logins, certificates and limits of a newly read configuration. */
+  /** Takes over the masters, logins, certificates and limits of a newly read configuration. */
   public void reload(ProxyConfig next) {
     next.warnings.forEach(log::warn);
     resources.control.submit(() -> apply(next)).syncUninterruptibly();
   }
 
   private void apply(ProxyConfig next) {
+    if (stopping) {
+      return;
+    }
     ConfigReload reload = ConfigReload.apply(config, next);
+    for (String name : reload.removed()) {
+      masters.find(name).ifPresent(masters::remove);
+      log.info("Removed the master {}", name);
+    }
     resources.applyLimits();
     try {
       config.tls.start(config.listensWithTls());
@@ -104,16 +102,28 @@ public final class ProxyServer implements AutoCloseable {
     } catch (IllegalArgumentException e) {
       log.warn("Cannot reload the TLS certificates, keeping the old ones: {}", e.getMessage());
     }
+    reload.refused().forEach(log::warn);
+    reload.added().forEach(this::add);
+    publishStatus();
     if (!reload.needRestart().isEmpty()) {
       log.warn("Changes of {} take effect only after a restart", reload.needRestart());
     }
     log.info("Reloaded the configuration. Changed: {}", reload.applied());
   }
 
+  private void add(MasterSection master) {
+    try {
+      masters.add(master);
+      log.info("Added the master {}", master.name);
+    } catch (ListenException | IllegalArgumentException e) {
+      log.warn(ConfigReload.refusal(master, String.valueOf(e.getMessage())));
+    }
+  }
+
   /** One line for each client: its address, its server, and its address and id there. */
   public CompletableFuture<List<String>> listClients() {
     var all = CompletableFuture.completedFuture(List.<String>of());
-    for (MasterService service : services) {
+    for (MasterService service : masters.all()) {
       all = all.thenCombine(ClientList.of(service, resources), ClientList::concat);
     }
     return all;
@@ -127,51 +137,65 @@ public final class ProxyServer implements AutoCloseable {
   /**
    * Reports, for a sample of the requests, the nanoseconds until the reply.
    *
-   * @param master the index in {@link #status}
    * @param listener is called on I/O threads
    */
-  public void onLatency(int master, LongConsumer listener) {
-    services.get(master).latencyNanos = listener;
+  public void onLatency(String master, LongConsumer listener) {
+    masters.find(master).ifPresent(service -> service.latencyNanos = listener);
   }
 
   /** The hold-timeout that is in force for the master with this index in {@link #status}. */
   long holdMillis(int master) {
-    return services.get(master).limits.holdMillis().getAsLong();
+    return masters.all().get(master).limits.holdMillis().getAsLong();
   }
 
   private void tick() {
-    services.forEach(MasterService::tick);
+    masters.tick();
     listenForKnownMasters();
-    status = services.stream().map(MasterService::status).toList();
+    publishStatus();
+    if (!hasStarted) {
+      finishStart();
+    }
     tickedAt = resources.nowMillis();
     if (stopping && resources.clients.get() == 0) {
       drained.countDown();
     }
   }
 
-  /** A shared port would take clients from a proxy that can serve them. */
+  private void publishStatus() {
+    status = masters.all().stream().map(MasterService::status).toList();
+  }
+
   private void listenForKnownMasters() {
-    if (listening.isDone()) {
-      return;
-    }
     try {
-      for (MasterService service : List.copyOf(notListening)) {
-        if (service.status().address().isPresent()) {
-          listeners.open(service);
-          notListening.remove(service);
-        }
-      }
-      if (notListening.isEmpty()) {
-        listening.complete(true);
-      }
+      masters.listenForKnownMasters();
     } catch (ListenException | IllegalArgumentException e) {
-      listening.completeExceptionally(e);
+      if (!listening.completeExceptionally(e)) {
+        log.warn("A master is left out: {}. Correct that, and reload", e.getMessage());
+      }
+    }
+  }
+
+  /** One master that no supervisor names must not keep the clients of the others away. */
+  private void finishStart() {
+    List<String> unknown =
+        status.stream().filter(s -> s.address().isEmpty()).map(ProxyStatus::name).toList();
+    hasStarted =
+        unknown.isEmpty()
+            || (unknown.size() < status.size() && resources.nowMillis() >= UNKNOWN_MASTER_MILLIS);
+    if (hasStarted && !unknown.isEmpty()) {
+      log.warn(
+          "Ready without {}, which no supervisor has named. Check the name, the login and the"
+              + " sentinels",
+          String.join(", ", unknown));
+    }
+    if (hasStarted || !config.sharesPorts()) {
+      listening.complete(true);
     }
   }
 
   /**
-   * Completes when all ports are open, and fails if one cannot be opened. With {@code reuse-port},
-   * a master's ports open once a supervisor has named it.
+   * Completes when the ports are open, and fails if one cannot be opened. With {@code reuse-port},
+   * a master's ports open once a supervisor has named it, and this completes with {@link #isReady}.
    */
   public CompletableFuture<?> listening() {
     return listening.copy();
@@ -197,7 +221,9 @@ public final class ProxyServer implements AutoCloseable {
    * do no better, and this one holds the requests.
    */
   public boolean isReady() {
-    return !stopping && status.stream().allMatch(master -> master.address().isPresent());
+    return !stopping
+        && hasStarted
+        && status.stream().anyMatch(master -> master.address().isPresent());
   }
 
   /** Stops accepting, and gives clients {@code shutdown-timeout} to get their replies. */
@@ -221,12 +247,11 @@ public final class ProxyServer implements AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    resources.control.submit(() -> services.forEach(MasterService::close)).awaitUninterruptibly();
+    resources.control.submit(masters::close).awaitUninterruptibly();
     resources.close();
   }
 
   private void stopSessions(long seconds) {
-    services.forEach(
-        s -> s.groups.forEach((loop, group) -> loop.execute(() -> group.stop(seconds))));
+    masters.all().forEach(service -> service.onEachGroup(group -> group.stop(seconds)));
   }
 }

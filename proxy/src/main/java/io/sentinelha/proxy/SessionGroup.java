@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +47,7 @@ final class SessionGroup {
 
   private final Runnable flushTask = this::flush;
   private @Nullable ReplicationBarrier latestBarrier;
+  private List<Future<?>> timers = List.of();
   private Routes routes = Routes.NONE;
   private List<Backend> masters = List.of();
   private List<Backend> replicas = List.of();
@@ -61,8 +63,19 @@ final class SessionGroup {
   }
 
   void start() {
-    loop.scheduleWithFixedDelay(this::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
-    loop.scheduleWithFixedDelay(this::everySecond, 1, 1, TimeUnit.SECONDS);
+    timers =
+        List.of(
+            loop.scheduleWithFixedDelay(
+                this::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS),
+            loop.scheduleWithFixedDelay(this::everySecond, 1, 1, TimeUnit.SECONDS));
+  }
+
+  /** The master has been removed, and the time for its clients' last replies is over. */
+  void close() {
+    timers.forEach(timer -> timer.cancel(false));
+    List.copyOf(clients).forEach(ProxiedClient::abort);
+    List.copyOf(barriers.values()).forEach(ReplicationBarrier::close);
+    barriers.clear();
   }
 
   void add(ProxiedClient client) {

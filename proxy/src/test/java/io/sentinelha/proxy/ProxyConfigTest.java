@@ -181,6 +181,18 @@ final class ProxyConfigTest {
   }
 
   @Test
+  void reloadGivesNoNewMasterAPortThatAnotherKeepsUntilARestart() throws Exception {
+    ProxyConfig running = options("--reuse-port yes");
+    ProxyConfig next = options("--reuse-port yes --port 7000");
+    next.masters.add(new MasterSection("b"));
+
+    ConfigReload reload = ConfigReload.apply(running, next);
+
+    assertThat(reload.refused()).singleElement().asString().contains("b: a keeps that port");
+    assertThat(running.masters).extracting(master -> master.name).containsExactly("a");
+  }
+
+  @Test
   void movingHostWithoutAPortKeepsEachClientsPort() throws Exception {
     ProxyConfig config = options("--replica-port 6380 --moving-host db");
 

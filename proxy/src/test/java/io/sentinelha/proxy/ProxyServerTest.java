@@ -196,12 +196,98 @@ final class ProxyServerTest {
             + section.formatted("m", proxyPort, supervisor.port())
             + section.formatted("unknown", closedPort, silent.port()));
     ProxyServer proxy = open(ProxyServer.start(ProxyConfig.of(List.of(file.toString()))));
-    until(() -> proxy.status().get(0).available());
+    until(() -> proxy.listening().isDone());
 
+    assertThat(proxy.isReady()).as("one unknown master does not keep it unready").isTrue();
     assertThat(call("INCR", "a")).isEqualTo("1");
     assertThatThrownBy(() -> new Socket(InetAddress.getLoopbackAddress(), closedPort).close())
         .isInstanceOf(ConnectException.class);
-    assertThat(proxy.listening()).isNotDone();
+  }
+
+  private static ProxyConfig configOf(Path directory, String text) throws Exception {
+    Path file = Files.writeString(directory.resolve("proxy.conf"), text);
+    return ProxyConfig.of(List.of(file.toString()));
+  }
+
+  private static String incr(RespClient client) throws IOException {
+    client.send("INCR", "a");
+    return RespClient.text(client.receive(TIMEOUT_MILLIS));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"no", "yes"})
+  void reloadAddsAndRemovesMastersAndKeepsTheOthersClients(
+      String reusePort, @TempDir Path directory) throws Exception {
+    masterPort.set(startMaster(OK).port());
+    ScriptedNode supervisor =
+        open(new ScriptedNode(sockets, c -> answerAsSupervisor(c.replace(" added", " m"))));
+    proxyPort = FreePorts.next();
+    int addedPort = FreePorts.next();
+    String one =
+        "reuse-port %s\nio-threads 1\nserver-timeout 1h\nsentinels 127.0.0.1:%d\nmaster m\nport %d\n"
+            .formatted(reusePort, supervisor.port(), proxyPort);
+    String more =
+        one
+            + "master added\nport %d\nmaster unknown\nport %d\n"
+                .formatted(addedPort, FreePorts.next());
+    ProxyServer proxy = open(ProxyServer.start(configOf(directory, one)));
+    until(proxy::isReady);
+    RespClient staying = open(new RespClient(proxyPort, TIMEOUT_MILLIS));
+
+    for (int round = 0; round < 2; round++) {
+      proxy.reload(configOf(directory, more));
+      assertThat(proxy.isReady()).isTrue();
+      until(() -> proxy.status().get(1).available());
+      RespClient leaving = open(new RespClient(addedPort, TIMEOUT_MILLIS));
+      assertThat(incr(leaving)).isEqualTo("1");
+
+      proxy.reload(configOf(directory, one));
+
+      assertThatThrownBy(() -> leaving.receive(TIMEOUT_MILLIS))
+          .isInstanceOf(IOException.class)
+          .isNotInstanceOf(SocketTimeoutException.class);
+      assertThatThrownBy(() -> new Socket(InetAddress.getLoopbackAddress(), addedPort).close())
+          .isInstanceOf(ConnectException.class);
+      assertThat(proxy.status()).extracting(ProxyStatus::name).containsExactly("m");
+      assertThat(incr(staying)).isEqualTo("1");
+    }
+  }
+
+  @Test
+  void masterWhosePortIsTakenIsLeftOutUntilTheNextReload(@TempDir Path directory) throws Exception {
+    ScriptedNode silent = open(new ScriptedNode(sockets, command -> ScriptedNode.NO_ANSWER));
+    String one =
+        "io-threads 1\nsentinels 127.0.0.1:%d\nmaster m\nport %d\n"
+            .formatted(silent.port(), FreePorts.next());
+    String two = one + "master added\nport " + FreePorts.next() + "\n";
+    ProxyServer proxy = open(ProxyServer.start(configOf(directory, one)));
+
+    proxy.reload(configOf(directory, two + "replica-port " + silent.port()));
+    assertThat(proxy.status()).extracting(ProxyStatus::name).containsExactly("m");
+
+    proxy.reload(configOf(directory, two));
+    assertThat(proxy.status()).extracting(ProxyStatus::name).containsExactly("m", "added");
+    assertThat(proxy.isReady()).as("it knows no master").isFalse();
+  }
+
+  @Test
+  void clientOfARemovedMasterIsClosedAfterShutdownTimeout(@TempDir Path directory)
+      throws Exception {
+    ScriptedNode master = startMaster(ScriptedNode.NO_ANSWER);
+    ProxyServer proxy = startProxy(master);
+    RespClient client = open(new RespClient(proxyPort, TIMEOUT_MILLIS));
+    client.send("SCRIPT", "KILL", "odd");
+    until(() -> master.commands.contains("SCRIPT KILL odd"));
+
+    proxy.reload(
+        configOf(
+            directory,
+            "shutdown-timeout 0\nmaster other\nsentinels 127.0.0.1:%d\nport %d\n"
+                .formatted(master.port(), FreePorts.next())));
+
+    assertThatThrownBy(() -> client.receive(TIMEOUT_MILLIS))
+        .isInstanceOf(IOException.class)
+        .isNotInstanceOf(SocketTimeoutException.class);
   }
 
   @Test

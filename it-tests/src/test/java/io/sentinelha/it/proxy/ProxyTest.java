@@ -350,6 +350,23 @@ final class ProxyTest {
     }
   }
 
+  @Test
+  void metricsFollowTheMastersOfAReload() throws Exception {
+    var address = new HttpEndpoint.Address("127.0.0.1", 0, Optional.empty());
+    try (RunningProxy proxy = RunningProxy.start(group);
+        HttpEndpoint http = HttpEndpoint.open(address, proxy.server())) {
+      String other =
+          "--master other --port %d --sentinels 127.0.0.1:%d"
+              .formatted(FreePorts.next(), FreePorts.next());
+
+      proxy.server().reload(ProxyConfig.of(List.of(other.split(" "))));
+
+      assertThat(get(http, "metrics", "none").body())
+          .contains("sentinel_proxy_master_up{master=\"other\"} 0")
+          .doesNotContain("mymaster");
+    }
+  }
+
   private static HttpResponse<String> get(HttpEndpoint http, String route, String token)
       throws IOException, InterruptedException {
     URI uri = URI.create("http://127.0.0.1:" + http.port() + "/" + route);
