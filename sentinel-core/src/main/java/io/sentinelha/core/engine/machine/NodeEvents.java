@@ -36,7 +36,7 @@ record NodeEvents(
       master.scheduleEvaluation();
     } else if (event instanceof Event.HelloHeard e) {
       node.link.receivedOnPubsub(ctx.now);
-      new HelloHandler(ctx, registry).receive(e.payload(), false);
+      new HelloHandler(ctx, registry).receiveThrough(master, e.payload());
     } else if (event instanceof Event.PrimaryLeaves e) {
       node.link.receivedOnPubsub(ctx.now);
       new Switchover(ctx, master).handOver(node, e.farewell());

@@ -121,7 +121,7 @@ public final class SupervisorEngine {
     } else if (event instanceof Event.Heard e) {
       ctx.loopLag.caughtUpTo(e.until());
     } else if (event instanceof Event.HelloTold e) {
-      new HelloHandler(ctx, registry).receive(e.payload(), true);
+      new HelloHandler(ctx, registry).receive(e.payload());
     } else if (event instanceof Event.IsDownAsked e) {
       new VoteHandler(ctx, registry).asked(e);
     } else if (event instanceof Event.ProxyReported e) {

@@ -35,8 +35,21 @@ public record HelloHandler(EngineContext ctx, MasterRegistry registry) {
   /** How long the status shows an ignored hello. */
   private static final long SHOWN_MILLIS = 300_000;
 
-  /** Processes a hello, sent directly by a peer or received through a node's channel. */
-  public void receive(String payload, boolean isDirect) {
+  /** Processes a hello that a peer has sent directly. */
+  public void receive(String payload) {
+    receive(payload, Optional.empty());
+  }
+
+  /**
+   * Processes a hello from the channel of one of this master's nodes. It counts for no other
+   * master, or a client of one group could add voters to another. If a server is monitored under
+   * two names, each has its own subscription.
+   */
+  public void receiveThrough(MonitoredMaster owner, String payload) {
+    receive(payload, Optional.of(owner));
+  }
+
+  private void receive(String payload, Optional<MonitoredMaster> owner) {
     Optional<HelloMessage> parsed = HelloMessage.parse(payload);
     if (parsed.isEmpty()) {
       return;
@@ -49,12 +62,15 @@ public record HelloHandler(EngineContext ctx, MasterRegistry registry) {
     if (!ctx.identity.resolvesNames() && hello.hasNames()) {
       return;
     }
-    Optional<MonitoredMaster> master = registry.master(hello.masterName());
+    Optional<MonitoredMaster> master =
+        registry
+            .master(hello.masterName())
+            .filter(named -> owner.isEmpty() || owner.get() == named);
     boolean credible =
         ctx.currentEpoch.believes(hello.currentEpoch())
             && ctx.currentEpoch.believes(hello.configEpoch());
     if (master.isPresent() && credible) {
-      process(master.get(), hello, isDirect);
+      process(master.get(), hello, owner.isEmpty());
     }
   }
 

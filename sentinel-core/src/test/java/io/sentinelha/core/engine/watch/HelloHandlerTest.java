@@ -2,6 +2,8 @@ package io.sentinelha.core.engine.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.core.engine.ChannelKind;
+import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.SupervisorView;
@@ -58,6 +60,45 @@ final class HelloHandlerTest {
     assertThat(subject.announced())
         .contains("+sentinel sentinel " + PEER + " 10.0.1.2 26379 @ p 10.0.0.1 6379");
     assertThat(subject.lastSave().state().primaries().get(0).peers()).hasSize(1);
+  }
+
+  /**
+   * With the host 1, both names are for one server, which delivers a hello to each subscription.
+   */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 9})
+  void aHelloThroughANodeCountsOnlyForThatNodesMaster(int otherHost) {
+    EngineFixture subject = EngineFixture.fresh();
+    subject.connect(EngineFixture.MASTER);
+    subject.advance(100);
+    List<Effect.Open> own = subscriptions(subject);
+    Endpoint other = new Endpoint("10.0.0." + otherHost, 6379);
+    subject.ask(id -> new Event.Monitor(id, "other", other, 2));
+    subject.advance(100);
+    subject.connect(other);
+    subject.advance(100);
+    List<Effect.Open> others =
+        subscriptions(subject).stream().filter(o -> !own.get(0).link().equals(o.link())).toList();
+
+    publish(subject, others.get(0), hello(PEER, 2, 7, 1, 0));
+    assertThat(peers(subject)).isEmpty();
+    assertThat(subject.view().currentEpoch()).isEqualTo(Epoch.ZERO);
+
+    publish(subject, own.get(0), hello(PEER, 2, 7, 1, 0));
+    assertThat(peers(subject)).hasSize(1);
+  }
+
+  private static List<Effect.Open> subscriptions(EngineFixture subject) {
+    return subject.effects.stream()
+        .filter(Effect.Open.class::isInstance)
+        .map(Effect.Open.class::cast)
+        .filter(open -> open.kind() != ChannelKind.COMMAND)
+        .toList();
+  }
+
+  private static void publish(EngineFixture subject, Effect.Open subscription, String payload) {
+    subject.opened(subscription);
+    subject.feed(new Event.HelloHeard(subscription.link(), subscription.attempt(), payload));
   }
 
   @Test
