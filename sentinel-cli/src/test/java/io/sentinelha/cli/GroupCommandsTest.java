@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -89,6 +90,86 @@ final class GroupCommandsTest {
     CliResult unrelated = run("monitor m 127.0.0.1:" + FreePorts.next() + both);
     assertThat(unrelated.status()).isEqualTo(1);
     assertThat(unrelated.err()).contains("not a node of that group").doesNotContain("remove");
+  }
+
+  @Test
+  void monitorFindsTheMasterOfAReplicaAndKeepsALoginThatWorks() throws Exception {
+    String login = "requirepass 'a b'\nmasterauth 'a b'\n";
+    int master = server(login);
+    int replica = server(login + "replicaof 127.0.0.1 " + master);
+    await()
+        .atMost(PATIENCE)
+        .until(
+            () -> {
+              try (RespClient client = new RespClient(replica, (int) PATIENCE.toMillis())) {
+                client.send("AUTH", "a b");
+                client.receive((int) PATIENCE.toMillis());
+                client.send("INFO", "replication");
+                return RespClient.text(client.receive((int) PATIENCE.toMillis()))
+                    .contains("link_status:up");
+              }
+            });
+    int port = supervisor();
+    Path file = directory.resolve("settings");
+    String monitor = "monitor m 127.0.0.1:" + replica + " 1 --settings " + file + " -p " + port;
+
+    Files.writeString(file, "# the group's login\n\nauth-pass \"a b\"\n");
+    succeed(monitor);
+    assertThat(field(port, "port")).isEqualTo("" + master);
+    await().atMost(PATIENCE).until(() -> field(port, "num-slaves").equals("1"));
+    await()
+        .atMost(PATIENCE)
+        .until(
+            () -> {
+              var seen = RespClient.toMap(call(port, "SENTINEL", "MASTER", "m"));
+              return seen.getOrDefault("last-ping-reply", "")
+                  .equals(seen.get("last-ok-ping-reply"));
+            });
+
+    Files.writeString(file, "auth-pass other\nparallel-syncs 2\n");
+    CliResult refused = run(monitor);
+    assertThat(refused.status()).isEqualTo(1);
+    assertThat(refused.err()).contains("refuses the new login").doesNotContain("other");
+    assertThat(field(port, "parallel-syncs")).isEqualTo("1");
+
+    Files.writeString(file, "auth-pass a secret\n");
+    assertThat(run(monitor).err()).contains("line 1: expected").doesNotContain("secret");
+  }
+
+  @Test
+  void monitorWaitsForASupervisorButNotForANameThatIsTaken() throws Exception {
+    int master = server("");
+    int port = FreePorts.next();
+    String monitor = "monitor m 127.0.0.1:%d 1 --wait %s -p " + port;
+
+    CliResult early = run(monitor.formatted(master, "500ms"));
+    assertThat(early.status()).isEqualTo(4);
+    assertThat(early.err()).contains("no supervisor");
+
+    var waiting =
+        CompletableFuture.supplyAsync(
+            () -> run(monitor.formatted(master, "1m")), task -> new Thread(task).start());
+    supervisor(port);
+    assertThat(waiting.get().status()).isZero();
+    assertThat(run(monitor.formatted(FreePorts.next(), "1m")).err())
+        .contains("not a node of that group")
+        .doesNotContain("waiting");
+  }
+
+  @Test
+  void removeCanBeRepeatedAndSparesAnotherGroupOfThatName() throws Exception {
+    int master = server("");
+    int port = supervisor();
+    succeed("monitor m 127.0.0.1:" + master + " 1 -p " + port);
+    String remove = "remove m --yes -p " + port + " --node 127.0.0.1:";
+
+    assertThat(run(remove + port).status()).isEqualTo(3);
+    assertThat(succeed(remove + port + " --if-exists --all").err()).contains("was not removed");
+    assertThat(field(port, "port")).isEqualTo("" + master);
+
+    succeed(remove + master + " --if-exists");
+    assertThat(run("master-addr m -p " + port).status()).isEqualTo(3);
+    succeed(remove + master + " --if-exists");
   }
 
   @Test
@@ -234,7 +315,10 @@ final class GroupCommandsTest {
   }
 
   private int supervisor() throws Exception {
-    int port = FreePorts.next();
+    return supervisor(FreePorts.next());
+  }
+
+  private int supervisor(int port) throws Exception {
     ConfigFile config = ConfigFile.open(ConfigSource.of(write(port, "")), Supervisor::newId);
     running.add(SupervisorDaemon.start(config, Optional.empty(), () -> {}));
     return port;

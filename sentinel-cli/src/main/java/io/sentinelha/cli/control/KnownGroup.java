@@ -1,21 +1,38 @@
 package io.sentinelha.cli.control;
 
+import io.sentinelha.cli.client.CommandFailedException;
 import io.sentinelha.cli.client.HostAddresses;
 import io.sentinelha.cli.client.Instance;
 import io.sentinelha.cli.client.SupervisorClient;
 import io.sentinelha.core.engine.Endpoint;
 import java.util.List;
+import java.util.Optional;
 
 /** The nodes and the quorum that one supervisor has for a master's name. */
 record KnownGroup(Endpoint master, List<Endpoint> replicas, long quorum, long epoch) {
 
   static KnownGroup read(SupervisorClient supervisor, String name) {
-    Instance master = supervisor.request("MASTER", name).instance();
-    return new KnownGroup(
-        master.address(),
-        supervisor.request("REPLICAS", name).instances().stream().map(Instance::address).toList(),
-        master.quorum(),
-        master.configEpoch());
+    while (true) {
+      Instance master = supervisor.request("MASTER", name).instance();
+      List<Endpoint> replicas =
+          supervisor.request("REPLICAS", name).instances().stream().map(Instance::address).toList();
+      // After a switch between the two requests, the new master would be missing.
+      if (supervisor.request("MASTER", name).instance().address().equals(master.address())) {
+        return new KnownGroup(master.address(), replicas, master.quorum(), master.configEpoch());
+      }
+    }
+  }
+
+  /** Empty if the supervisor does not monitor that name. */
+  static Optional<KnownGroup> find(SupervisorClient supervisor, String name) {
+    try {
+      return Optional.of(read(supervisor, name));
+    } catch (CommandFailedException e) {
+      if (e.status() != CommandFailedException.NO_SUCH_MASTER) {
+        throw e;
+      }
+      return Optional.empty();
+    }
   }
 
   boolean isMaster(Endpoint node) {

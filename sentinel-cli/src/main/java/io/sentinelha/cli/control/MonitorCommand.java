@@ -2,18 +2,23 @@ package io.sentinelha.cli.control;
 
 import io.sentinelha.cli.client.ClientCommand;
 import io.sentinelha.cli.client.CommandFailedException;
+import io.sentinelha.cli.client.Durations;
+import io.sentinelha.cli.client.Instance;
 import io.sentinelha.cli.client.MasterName;
+import io.sentinelha.cli.client.Poll;
+import io.sentinelha.cli.client.Progress;
 import io.sentinelha.cli.client.SupervisorAddresses;
 import io.sentinelha.cli.client.SupervisorClient;
+import io.sentinelha.cli.client.SupervisorConnection;
 import io.sentinelha.cli.client.SupervisorReply;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.TextValidator;
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -31,9 +36,12 @@ import picocli.CommandLine.Parameters;
     },
     footer = {
       "  sentinel monitor --all orders 10.0.0.5:6379 2 -h 10.0.0.11,10.0.0.12,10.0.0.13",
-      "  sentinel monitor orders 10.0.0.5 6379 2 down-after-milliseconds 5s"
+      "  sentinel monitor orders 10.0.0.5 6379 2 down-after-milliseconds 5s",
+      "  sentinel monitor orders db-0.example.com:6379 2 --settings orders.conf --wait 5m"
     })
 public final class MonitorCommand extends ClientCommand {
+
+  private static final Duration RETRY = Duration.ofSeconds(1);
 
   @Mixin private MasterName.Leading master = new MasterName.Leading();
 
@@ -56,6 +64,25 @@ public final class MonitorCommand extends ClientCommand {
       description = "Do not ask before setting a quorum that cannot be reached.")
   private boolean yes;
 
+  @Option(
+      names = "--settings",
+      paramLabel = "FILE",
+      description =
+          "Read more settings from FILE, or from standard input for '-': one SETTING VALUE on each"
+              + " line. This keeps auth-pass out of the process list.")
+  private Optional<String> settingsFile = Optional.empty();
+
+  @Option(
+      names = "--wait",
+      paramLabel = "DURATION",
+      converter = Durations.Wait.class,
+      description =
+          "Keep trying for this long while no supervisor answers, their cluster has no majority,"
+              + " the host name does not resolve, or the master refuses a changed password.")
+  private int waitMillis;
+
+  private boolean isQuorumConfirmed;
+
   @Override
   public Integer call() {
     String name = master.get();
@@ -65,16 +92,69 @@ public final class MonitorCommand extends ClientCommand {
       throw usageError("Missing QUORUM after the master's address");
     }
     long quorum = SettingArguments.quorum(given.remove(0), this::usageError);
-    SettingArguments settings = SettingArguments.parse(given, this::usageError);
-    List<SupervisorClient> others = new ArrayList<>(target.named());
-    target.masters().forEach(other -> others.addAll(target.peers(other)));
-    QuorumWarning.confirm(settings.quorum().orElse(quorum), countRunning(others), yes, err());
-    List<SupervisorClient> changed = all ? others : List.of();
+    List<String> pairs = new ArrayList<>(settingsFile.map(SettingsFile::read).orElse(List.of()));
+    pairs.addAll(given);
     Registration wanted =
-        new Registration(name, currentMaster(name, address, changed), quorum, settings);
-    SupervisorResults.apply(target, changed, supervisor -> monitor(supervisor, wanted))
-        .report(output(), "MonitorList", "repeat it for those that are down");
-    return 0;
+        new Registration(name, address, quorum, SettingArguments.parse(pairs, this::usageError));
+    Poll poll = Poll.every(RETRY).atMost(Duration.ofMillis(waitMillis));
+    Progress progress = new Progress(err());
+    while (true) {
+      try {
+        register(wanted).report(output(), "MonitorList", "repeat it for those that are down");
+        return 0;
+      } catch (CommandFailedException e) {
+        if (poll.isOver() || !Registration.isTemporary(e)) {
+          throw e;
+        }
+        progress.waiting(e.text());
+        poll.pause();
+      }
+    }
+  }
+
+  private SupervisorResults register(Registration wanted) {
+    List<SupervisorClient> supervisors = supervisors();
+    if (!isQuorumConfirmed) {
+      long quorum = wanted.settings().quorum().orElse(wanted.quorum());
+      QuorumWarning.confirm(quorum, countRunning(supervisors), yes, err());
+      isQuorumConfirmed = true;
+    }
+    List<SupervisorClient> changed = all ? supervisors : List.of(target);
+    Registration current = wanted.atCurrentMaster(changed);
+    SupervisorResults results = SupervisorResults.apply(target, changed, current::applyTo);
+    if (!current.node().equals(wanted.node())) {
+      err()
+          .println(
+              TextValidator.visible("The master of " + wanted.node() + " is " + current.node()));
+      err().flush();
+    }
+    return results;
+  }
+
+  /** Those that the operator named, the one that answers first, and the peers of all masters. */
+  private List<SupervisorClient> supervisors() {
+    Map<String, SupervisorClient> found = new LinkedHashMap<>();
+    // One connection, because there may be hundreds of masters.
+    try (SupervisorConnection session = target.open()) {
+      target.named().forEach(named -> found.put(named.address(), named));
+      for (Instance other : session.request(List.of("MASTERS")).instances()) {
+        for (Instance peer : peers(session, other.name())) {
+          found.putIfAbsent(peer.address().toString(), target.at(peer.address()));
+        }
+      }
+    }
+    return List.copyOf(found.values());
+  }
+
+  private static List<Instance> peers(SupervisorConnection session, String master) {
+    try {
+      return session.request(List.of("SENTINELS", master)).instances();
+    } catch (CommandFailedException e) {
+      if (e.status() != CommandFailedException.NO_SUCH_MASTER) {
+        throw e;
+      }
+      return List.of(); // Its owner has just removed it.
+    }
   }
 
   /** Also accepts HOST PORT, as in sentinel.conf. */
@@ -92,10 +172,8 @@ public final class MonitorCommand extends ClientCommand {
 
   /** Counts by ID, because one supervisor can have several addresses. */
   private long countRunning(List<SupervisorClient> supervisors) {
-    Set<String> addresses = new HashSet<>();
     long running =
         supervisors.stream()
-            .filter(supervisor -> addresses.add(supervisor.address()))
             .flatMap(supervisor -> optionalRequest(supervisor, "MYID").stream())
             .map(SupervisorReply::text)
             .distinct()
@@ -113,80 +191,6 @@ public final class MonitorCommand extends ClientCommand {
       return Optional.of(supervisor.request(request));
     } catch (CommandFailedException e) {
       return Optional.empty();
-    }
-  }
-
-  /**
-   * After a failover, a supervisor that lacks the group must get its present master, because the
-   * given address may be a replica or dead.
-   */
-  private Endpoint currentMaster(String name, Endpoint given, List<SupervisorClient> others) {
-    Set<String> asked = new HashSet<>();
-    Endpoint master = given;
-    long newest = -1;
-    for (SupervisorClient supervisor : Stream.concat(Stream.of(target), others.stream()).toList()) {
-      Optional<KnownGroup> group =
-          asked.add(supervisor.address()) ? knownGroup(supervisor, name) : Optional.empty();
-      if (group.isPresent() && group.get().epoch() > newest && group.get().has(given)) {
-        newest = group.get().epoch();
-        master = group.get().isMaster(given) ? given : group.get().master();
-      }
-    }
-    return master;
-  }
-
-  private static Optional<KnownGroup> knownGroup(SupervisorClient supervisor, String name) {
-    try {
-      return Optional.of(KnownGroup.read(supervisor, name));
-    } catch (CommandFailedException e) {
-      return Optional.empty(); // If it is down, the change itself reports that.
-    }
-  }
-
-  private static String monitor(SupervisorClient supervisor, Registration wanted) {
-    try {
-      supervisor.request(SupervisorResults.TIMEOUT, wanted.request());
-    } catch (CommandFailedException e) {
-      if (!e.text().startsWith("ERR Duplicate")) {
-        throw e;
-      }
-      requireSameGroup(KnownGroup.read(supervisor, wanted.name()), wanted);
-    }
-    if (!wanted.settings().values().isEmpty()) {
-      try {
-        supervisor.request(SupervisorResults.TIMEOUT, wanted.settings().request(wanted.name()));
-      } catch (CommandFailedException e) {
-        throw new CommandFailedException(
-            e.status(), e.text() + "; the master is monitored, so finish with 'sentinel set'");
-      }
-    }
-    return SupervisorResults.OK;
-  }
-
-  /** A cluster member may have learned of the master already, or the command is being repeated. */
-  private static void requireSameGroup(KnownGroup known, Registration wanted) {
-    if (!known.has(wanted.master())) {
-      throw new CommandFailedException(
-          TextValidator.visible(
-              ("'%s' is already monitored at %s, and %s is not a node of that group; give that"
-                      + " address to apply the settings, or another name for another group")
-                  .formatted(wanted.name(), known.master(), wanted.master())));
-    }
-    // A quorum among the settings replaces the first one, and is applied in any case.
-    if (known.quorum() != wanted.quorum() && wanted.settings().quorum().isEmpty()) {
-      throw new CommandFailedException(
-          TextValidator.visible(
-              "'%s' is already monitored with quorum %s; give that quorum, or change it with 'sentinel set'"
-                  .formatted(wanted.name(), known.quorum())));
-    }
-  }
-
-  private record Registration(
-      String name, Endpoint master, long quorum, SettingArguments settings) {
-
-    List<String> request() {
-      return List.of(
-          "MONITOR", name, master.host(), Integer.toString(master.port()), Long.toString(quorum));
     }
   }
 }

@@ -6,8 +6,10 @@ import io.sentinelha.cli.client.Consent;
 import io.sentinelha.cli.client.MasterName;
 import io.sentinelha.cli.client.SupervisorClient;
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.TextValidator;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,7 +39,10 @@ public final class RemoveCommands {
         "In a supervisor cluster the change reaches all members. Otherwise each supervisor must be"
             + " told, so you usually want --all. Asks for confirmation on a terminal."
       },
-      footer = {"  sentinel remove --all mymaster"})
+      footer = {
+        "  sentinel remove --all mymaster",
+        "  sentinel remove orders --if-exists --node db-0.example.com:6379"
+      })
   public static final class Master extends ClientCommand {
 
     @Mixin private MasterName.Required master = new MasterName.Required();
@@ -48,19 +53,67 @@ public final class RemoveCommands {
     @Option(names = "--yes", description = "Do not ask for confirmation.")
     private boolean yes;
 
+    @Option(names = "--if-exists", description = "Succeed if there is no such master.")
+    private boolean ifExists;
+
+    @Option(
+        names = "--node",
+        paramLabel = "HOST:PORT",
+        description = "Remove the master only if its group has this node.")
+    private Optional<String> node = Optional.empty();
+
     @Override
     public Integer call() {
       String name = master.get();
-      List<SupervisorClient> peers = target.peers(name);
+      Optional<Endpoint> member =
+          node.map(
+              text ->
+                  Endpoint.parse(text).orElseThrow(() -> usageError("--node must be HOST:PORT")));
+      Map<String, SupervisorClient> owners = new LinkedHashMap<>();
+      try {
+        requireGroup(target, name, member);
+        owners.put(target.address(), target);
+      } catch (CommandFailedException e) {
+        if (!ifExists || e.status() != CommandFailedException.NO_SUCH_MASTER) {
+          throw e;
+        }
+        warn(e.text());
+      }
+      if (all) {
+        // An earlier run may have reached only the first of the supervisors that were named.
+        (owners.isEmpty() ? target.named() : target.peers(name))
+            .forEach(other -> owners.putIfAbsent(other.address(), other));
+      }
+      if (owners.isEmpty()) {
+        new SupervisorResults(Map.of()).report(output(), "RemoveList", "");
+        return 0;
+      }
       Consent.SCRIPTS_PROCEED.require("clients will no longer find this master", yes);
-      SupervisorResults.apply(
-              target, all ? peers : List.of(), supervisor -> remove(supervisor, name))
+      List<SupervisorClient> asked = List.copyOf(owners.values());
+      SupervisorResults.apply(asked.get(0), asked, supervisor -> remove(supervisor, name, member))
           .report(output(), "RemoveList", "repeat it with -h for each of those");
       return 0;
     }
 
-    private static String remove(SupervisorClient supervisor, String name) {
+    /** Two deployments may have chosen one name, and the second must not remove the first. */
+    private static void requireGroup(
+        SupervisorClient supervisor, String name, Optional<Endpoint> member) {
+      KnownGroup group = KnownGroup.read(supervisor, name);
+      if (member.isPresent() && !group.has(member.get())) {
+        throw new CommandFailedException(
+            CommandFailedException.NO_SUCH_MASTER,
+            TextValidator.visible(
+                "'%s' was not removed: it is the group of %s, which has no node %s"
+                    .formatted(name, group.master(), member.get())));
+      }
+    }
+
+    private static String remove(
+        SupervisorClient supervisor, String name, Optional<Endpoint> member) {
       try {
+        if (member.isPresent()) {
+          requireGroup(supervisor, name, member);
+        }
         return supervisor.request(TIMEOUT, List.of("REMOVE", name)).text();
       } catch (CommandFailedException e) {
         if (e.status() != CommandFailedException.NO_SUCH_MASTER) {

@@ -3,6 +3,7 @@ package io.sentinelha.cli.control;
 import io.sentinelha.cli.client.Durations;
 import io.sentinelha.core.config.directives.Directive;
 import io.sentinelha.core.config.directives.Directives;
+import io.sentinelha.core.engine.Credentials;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -16,8 +17,10 @@ import java.util.stream.Stream;
  * protocol requires.
  *
  * @param quorum the new quorum, if the settings have one
+ * @param login the new login at the data nodes, if the settings have an auth-pass
  */
-record SettingArguments(List<String> values, Optional<Long> quorum, boolean changesLogin) {
+record SettingArguments(
+    List<String> values, Optional<Long> quorum, boolean changesLogin, Optional<Credentials> login) {
 
   private static final Map<String, Long> UNITS =
       Map.of("<ms>", Durations.MILLISECOND, "<s>", Durations.SECOND);
@@ -27,6 +30,8 @@ record SettingArguments(List<String> values, Optional<Long> quorum, boolean chan
     List<String> values = new ArrayList<>(given);
     Optional<Long> quorum = Optional.empty();
     boolean changesLogin = false;
+    String user = "";
+    Optional<String> password = Optional.empty();
     int at = 0;
     while (at < values.size()) {
       String name = values.get(at).toLowerCase(Locale.ROOT);
@@ -51,11 +56,19 @@ record SettingArguments(List<String> values, Optional<Long> quorum, boolean chan
         values.set(last, number.get().toString());
       } else if (name.equals("quorum")) {
         quorum = Optional.of(quorum(value, usageError));
+      } else if (name.equals("auth-user")) {
+        user = value;
+      } else if (name.equals("auth-pass")) {
+        password = Optional.of(value);
       }
       changesLogin |= name.equals("auth-user") || name.equals("auth-pass");
       at = last + 1;
     }
-    return new SettingArguments(List.copyOf(values), quorum, changesLogin);
+    return new SettingArguments(
+        List.copyOf(values),
+        quorum,
+        changesLogin,
+        password.map(Credentials.NONE.withUser(user)::withPassword));
   }
 
   static long quorum(String value, Function<String, RuntimeException> usageError) {
