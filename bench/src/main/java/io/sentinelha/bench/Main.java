@@ -11,6 +11,7 @@ import io.sentinelha.bench.server.ServerBench;
 import io.sentinelha.bench.server.UsersBench;
 import io.sentinelha.bench.supervisor.FailoverBench;
 import io.sentinelha.bench.supervisor.FootprintBench;
+import io.sentinelha.bench.supervisor.MassFailoverBench;
 import io.sentinelha.bench.supervisor.RestartsBench;
 import io.sentinelha.bench.supervisor.RestoreBench;
 import io.sentinelha.bench.supervisor.ScaleBench;
@@ -32,6 +33,7 @@ import picocli.CommandLine.Command;
       RestartsBench.class,
       RestoreBench.class,
       ScaleBench.class,
+      MassFailoverBench.class,
       FootprintBench.class,
       ServerBench.class,
       PromotedBench.class,
