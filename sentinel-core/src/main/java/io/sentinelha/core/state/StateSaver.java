@@ -29,6 +29,11 @@ public final class StateSaver implements AutoCloseable {
   /** Long enough for the failover whose first vote made the compaction due. */
   private static final long COMPACTION_DELAY_MILLIS = 500;
 
+  /** Many masters take long to write out, and their failovers need that time. */
+  private static final long COMPACTION_DELAY_MILLIS_PER_MASTER = 50;
+
+  private static final long LONGEST_COMPACTION_DELAY_MILLIS = 5_000;
+
   private final StateStore store;
   private final Consumer<Event> outcomes;
   private final Observer observer;
@@ -36,6 +41,7 @@ public final class StateSaver implements AutoCloseable {
   private final BackgroundWriter compactor = new BackgroundWriter("state-compactor", this::compact);
   private Effect.@Nullable Save pending;
   private boolean isCompactionFailing;
+  private volatile long compactionDelayMillis = COMPACTION_DELAY_MILLIS;
 
   // The versions that were last requested, saved and compacted, with or without success.
   private long requested;
@@ -66,6 +72,9 @@ public final class StateSaver implements AutoCloseable {
     boolean isRequested = request.isRequested() || (pending != null && pending.isRequested());
     pending = new Effect.Save(request.version(), request.state(), isRequested);
     requested = request.version();
+    long delay = COMPACTION_DELAY_MILLIS_PER_MASTER * request.state().primaries().size();
+    compactionDelayMillis =
+        Math.max(COMPACTION_DELAY_MILLIS, Math.min(LONGEST_COMPACTION_DELAY_MILLIS, delay));
     saver.request(0);
   }
 
@@ -95,7 +104,7 @@ public final class StateSaver implements AutoCloseable {
     if (compacted < awaited) {
       compactor.requestNow();
     } else {
-      compactor.request(COMPACTION_DELAY_MILLIS);
+      compactor.request(compactionDelayMillis);
     }
   }
 
@@ -107,7 +116,7 @@ public final class StateSaver implements AutoCloseable {
   private void openStore() {
     store.open();
     compactor.start();
-    compactor.request(COMPACTION_DELAY_MILLIS);
+    compactor.request(compactionDelayMillis);
   }
 
   private void closeStore() {
@@ -132,7 +141,7 @@ public final class StateSaver implements AutoCloseable {
     }
     onCompacted(version);
     if (store.needsCompaction()) {
-      compactor.request(COMPACTION_DELAY_MILLIS);
+      compactor.request(compactionDelayMillis);
     }
   }
 

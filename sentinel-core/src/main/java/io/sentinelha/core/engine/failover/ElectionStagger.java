@@ -18,12 +18,16 @@ record ElectionStagger(EngineContext ctx, MonitoredMaster master) {
   private static final long SAVES_IN_TURN = 3;
   private static final long BATCHES_IN_TURN = 6;
 
+  /** Under load, a second candidate only adds work, so a peer that sees the need gets longer. */
+  private static final long VOTES_IN_TURN = 3;
+
   /** How long this supervisor leaves the election to the peers before it. */
   long delayMillis() {
     Comparator<String> order = order(master.name);
     long underLoad = Math.max(ctx.throttle.voteMillis(), BATCHES_IN_TURN * master.batchMillis());
     long shortTurn = Math.max(Timings.FASTEST_POLL, underLoad);
-    long turn = Math.max(turnMillis(), underLoad);
+    long turn =
+        Math.max(Math.max(turnMillis(), underLoad), VOTES_IN_TURN * ctx.throttle.voteMillis());
     long turns =
         master.peerStates().stream()
             .filter(peer -> peer.peer.isSentinelHa && mayBeCandidate(peer))

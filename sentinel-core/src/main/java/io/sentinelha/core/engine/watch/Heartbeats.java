@@ -127,8 +127,12 @@ public record Heartbeats(EngineContext ctx, NodeIndex nodes) {
               || node.link.view().isRefusing(ctx.now);
       return urgent ? Math.min(usual, Timings.WATCH_POLL) : usual;
     }
-    if (node.task.reconfiguration.isUnderWay() || node.pause.until > ctx.now) {
+    if (node.pause.until > ctx.now) {
       return Timings.DECISION_POLL;
+    }
+    if (node.task.reconfiguration.isUnderWay()) {
+      // Groups that have no master yet go first.
+      return Math.min(Timings.WATCH_POLL, ctx.throttle.stretch(Timings.DECISION_POLL));
     }
     if (master.failover() instanceof Failover.Selecting) {
       return Math.max(Timings.DECISION_POLL, master.replicas().size());
