@@ -54,7 +54,12 @@ public final class ByteText {
 
   /** Whether the text contains no escaped bytes. */
   public static boolean isUtf8(String text) {
-    return text.codePoints().noneMatch(ByteText::isByte);
+    for (int i = 0; i < text.length(); i++) {
+      if (isByte(text.charAt(i))) { // Unless it is the second half of a surrogate pair.
+        return text.codePoints().noneMatch(ByteText::isByte);
+      }
+    }
+    return true;
   }
 
   private static boolean isByte(int codePoint) {

@@ -31,6 +31,6 @@ public final class HostName {
 
   /** Whether the text is a host name and not an IP address. */
   public static boolean isName(String text) {
-    return text.length() <= MAX_LENGTH && NAME.matcher(text).matches();
+    return text.length() <= MAX_LENGTH && !IpLiteral.isIpv4(text) && NAME.matcher(text).matches();
   }
 }

@@ -17,8 +17,6 @@ import java.util.stream.Stream;
  */
 public final class IpLiteral {
 
-  private static final String BYTE = "(?:25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)";
-  private static final Pattern IPV4 = Pattern.compile(BYTE + "(?:\\." + BYTE + "){3}");
   private static final Pattern GROUPS =
       Pattern.compile("(?:\\p{XDigit}{1,4}(?::\\p{XDigit}{1,4}){0,7})?");
   private static final Pattern ZEROS = Pattern.compile("(?:^|:)0(?::0)+(?::|$)");
@@ -31,7 +29,7 @@ public final class IpLiteral {
    */
   public static Optional<String> canonical(String text) {
     int last = text.lastIndexOf(':') + 1;
-    if (!IPV4.matcher(text.substring(last)).matches()) {
+    if (!isIpv4(text.substring(last))) {
       return ipv6(text);
     }
     if (last == 0) {
@@ -40,6 +38,24 @@ public final class IpLiteral {
     List<Integer> b = numbers(text.substring(last), "\\.", 10);
     String tail = hex(List.of(b.get(0) << 8 | b.get(1), b.get(2) << 8 | b.get(3)));
     return ipv6(text.substring(0, last) + tail);
+  }
+
+  /** Every hello has two addresses, and a pattern would take most of the time to parse it. */
+  static boolean isIpv4(String text) {
+    int dots = 0;
+    int number = -1;
+    for (int i = 0; i < text.length() && number <= 255; i++) {
+      char c = text.charAt(i);
+      if (c == '.' && number >= 0) {
+        dots++;
+        number = -1;
+      } else if (c >= '0' && c <= '9' && number != 0) {
+        number = 10 * Math.max(0, number) + c - '0';
+      } else {
+        return false;
+      }
+    }
+    return dots == 3 && number >= 0 && number <= 255;
   }
 
   private static Optional<String> ipv6(String text) {

@@ -97,7 +97,7 @@ public record NodeInfo(
     private final List<Endpoint> replicas = new ArrayList<>();
     private final List<Endpoint> synchronizing = new ArrayList<>();
     private final Map<String, View> rememberedViews = new LinkedHashMap<>();
-    private final Map<String, String> fields = new HashMap<>();
+    private final Map<String, String> fields = new HashMap<>(512); // Never resized.
     private OptionalLong keys = OptionalLong.empty();
     private long expiring;
 

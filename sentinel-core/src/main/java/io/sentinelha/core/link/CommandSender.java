@@ -4,7 +4,6 @@ import io.lettuce.core.RedisCommandExecutionException;
 import io.lettuce.core.codec.StringCodec;
 import io.lettuce.core.output.CommandOutput;
 import io.lettuce.core.output.NestedMultiOutput;
-import io.lettuce.core.output.StatusOutput;
 import io.lettuce.core.protocol.AsyncCommand;
 import io.lettuce.core.protocol.Command;
 import io.lettuce.core.protocol.CommandArgs;
@@ -23,13 +22,13 @@ import org.jspecify.annotations.Nullable;
  */
 record CommandSender(CommandBatcher batcher, Map<String, String> renamed, NodeErrorLog errorLog) {
 
-  private static final StringCodec CODEC = StringCodec.UTF8;
+  private static final StringCodec CODEC = BulkUtf8Codec.INSTANCE;
   private static final Set<String> WITH_SUBCOMMANDS =
       Set.of("CLIENT", "CONFIG", "SCRIPT", "FUNCTION", "SENTINEL");
 
   /** A command whose reply is one line or one bulk. */
   void text(Consumer<Answer<String>> then, String name, String... arguments) {
-    write(new StatusOutput<>(CODEC), then, name, arguments);
+    write(new TextOutput(), then, name, arguments);
   }
 
   /** A command whose reply is a list. */

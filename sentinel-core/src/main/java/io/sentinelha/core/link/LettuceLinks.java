@@ -216,7 +216,7 @@ public final class LettuceLinks implements AutoCloseable {
       RedisURI uri = uri(host, effect.address().port());
       return effect.kind() == ChannelKind.COMMAND
           ? client.connectAsync(StringCodec.UTF8, uri)
-          : client.connectPubSubAsync(StringCodec.UTF8, uri);
+          : client.connectPubSubAsync(BulkUtf8Codec.INSTANCE, uri);
     } catch (RuntimeException e) {
       return CompletableFuture.failedFuture(e);
     }

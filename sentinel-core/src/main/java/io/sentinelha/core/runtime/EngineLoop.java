@@ -41,7 +41,7 @@ final class EngineLoop {
    * The batching delay per monitored master. Waking up for each reply, here and in the I/O threads,
    * costs more than handling it.
    */
-  private static final long BATCH_DELAY_NANOS_PER_MASTER = 10_000;
+  private static final long BATCH_DELAY_NANOS_PER_MASTER = 50_000;
 
   private static final long MAX_BATCH_DELAY_NANOS = 20_000_000;
   private static final long SHORTEST_REST_NANOS = 500_000;

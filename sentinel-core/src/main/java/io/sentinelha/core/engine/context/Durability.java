@@ -104,6 +104,10 @@ public final class Durability {
     return change();
   }
 
+  public long savedVersion() {
+    return savedVersion;
+  }
+
   public boolean isSaved(long wanted) {
     return wanted <= savedVersion;
   }

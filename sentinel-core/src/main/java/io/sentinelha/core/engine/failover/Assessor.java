@@ -30,21 +30,28 @@ public record Assessor(EngineContext ctx, MonitoredMaster master) {
     return master.assessment(new Assessor(ctx, master)::compute);
   }
 
+  /** Only the {@link Assessment#selection}, for a report that needs no conclusions. */
+  public static SelectionContext selection(EngineContext ctx, MonitoredMaster master) {
+    return new Assessor(ctx, master).selection(master.topology.hasLostData());
+  }
+
   private Assessment compute() {
     boolean hasLostData = master.topology.hasLostData();
+    SelectionContext selection = selection(hasLostData);
+    return new Assessment(
+        selection,
+        hasLostData,
+        () -> best(selection),
+        new WaitReasons(ctx, master).reason(selection, hasLostData));
+  }
+
+  private SelectionContext selection(boolean hasLostData) {
     SelectionContext selection =
         capture(hasLostData, master.settings().offsetFirst() || master.settings().isLossless());
     // In a planned failover, the replica of the best priority has lost its link, and another has
     // all writes. The master is paused, so the offsets are final and decide instead.
     // UnusualServerSetupTest.aSwitchoverTakesTheReplicaThatHasAllWritesAndNeedsNoConfigCommand
-    if (wouldLoseWrites(selection)) {
-      selection = capture(hasLostData, true);
-    }
-    return new Assessment(
-        selection,
-        hasLostData,
-        best(selection),
-        new WaitReasons(ctx, master).reason(selection, hasLostData));
+    return wouldLoseWrites(selection) ? capture(hasLostData, true) : selection;
   }
 
   /** The replica that SENTINEL FAILOVER would promote now. */

@@ -16,10 +16,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
-import java.util.stream.Collectors;
 
 /**
  * Chooses the replica to promote, as a pure function of a {@link SelectionContext}. The failover,
@@ -63,11 +61,20 @@ public final class ReplicaSelection {
      * The replicas with the smallest key. A key can take a pass over all, so each is computed once.
      */
     List<NodeSnapshot> best(List<NodeSnapshot> replicas, SelectionContext c) {
-      TreeMap<K, List<NodeSnapshot>> byKey =
-          replicas.stream()
-              .collect(
-                  Collectors.groupingBy(r -> key.apply(r, c), TreeMap::new, Collectors.toList()));
-      return byKey.firstEntry().getValue();
+      List<NodeSnapshot> best = new ArrayList<>(replicas.size());
+      K smallest = null;
+      for (NodeSnapshot replica : replicas) {
+        K own = key.apply(replica, c);
+        int order = smallest == null ? -1 : own.compareTo(smallest);
+        if (order < 0) {
+          smallest = own;
+          best.clear();
+        }
+        if (order <= 0) {
+          best.add(replica);
+        }
+      }
+      return best;
     }
   }
 
@@ -227,12 +234,13 @@ public final class ReplicaSelection {
   /** The verdict as status shows it. */
   public static Eligibility eligibility(NodeSnapshot replica, SelectionContext c) {
     Doubt doubt = ReplicaData.doubt(replica, c);
+    Optional<String> obstacle = whyIneligible(replica, c);
     return new Eligibility(
-        whyIneligible(replica, c),
+        obstacle,
         ReplicaData.isLagging(replica, c),
         replica.info().inFullSync(),
         doubt == Doubt.NONE ? Optional.empty() : Optional.of(doubt.text),
-        EXCLUSIONS.stream().noneMatch(e -> !e.isOverridable && e.applies.test(replica, c)));
+        obstacle.isEmpty() || isEligible(replica, c.on(Occasion.FORCED)));
   }
 
   /** The best replica first. */
@@ -260,11 +268,12 @@ public final class ReplicaSelection {
   }
 
   private static Optional<Exclusion> firstExclusion(NodeSnapshot replica, SelectionContext c) {
-    return EXCLUSIONS.stream()
-        .filter(
-            e ->
-                !(e.isOverridable && c.occasion() == Occasion.FORCED) && e.applies.test(replica, c))
-        .findFirst();
+    for (Exclusion e : EXCLUSIONS) {
+      if (!(e.isOverridable && c.occasion() == Occasion.FORCED) && e.applies.test(replica, c)) {
+        return Optional.of(e);
+      }
+    }
+    return Optional.empty();
   }
 
   private static Optional<Preference<?>> decisive(

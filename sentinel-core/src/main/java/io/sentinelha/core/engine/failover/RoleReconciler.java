@@ -31,9 +31,7 @@ public record RoleReconciler(EngineContext ctx, MonitoredMaster master) {
     }
     DataNode current = master.node();
     boolean hasLostData =
-        master.isDown()
-            && !current.info().isReplica()
-            && Assessor.assess(ctx, master).hasLostData();
+        master.isDown() && !current.info().isReplica() && master.topology.hasLostData();
     if (hasLostData && isBeingReplaced()) {
       pause(current);
     } else if (!hasLostData

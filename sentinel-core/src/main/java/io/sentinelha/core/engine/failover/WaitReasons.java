@@ -38,6 +38,9 @@ record WaitReasons(EngineContext ctx, MonitoredMaster master) {
     SelectionContext c = selection.on(SelectionContext.Occasion.OUTAGE);
     List<NodeSnapshot> eligible =
         c.replicas().stream().filter(r -> ReplicaSelection.isEligible(r, c)).toList();
+    if (eligible.stream().allMatch(r -> hasMastersData(r, c))) {
+      return Optional.empty(); // The usual case, which needs no ranking.
+    }
     return ReplicaSelection.best(eligible, c)
         .filter(best -> !hasLostData && mayDeliverTo(best) && isDoubtful(best, eligible, c))
         .map(

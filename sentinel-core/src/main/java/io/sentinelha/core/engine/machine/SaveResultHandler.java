@@ -9,6 +9,7 @@ import io.sentinelha.core.engine.TextValidator;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.model.DataNode;
+import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.MasterRegistry;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.watch.RedisReconnectTiming;
@@ -39,6 +40,7 @@ record SaveResultHandler(EngineContext ctx, MasterRegistry registry) {
   void done(Event.Saved e) {
     Map<String, DurableState.Primary> before = ctx.durability.savedByName();
     boolean wasFailing = ctx.durability.isFailing();
+    long savedBefore = ctx.durability.savedVersion();
     ctx.durability.onSaved(e.version(), ctx.now).forEach(ctx::emit);
     if (wasFailing && !ctx.durability.isFailing()) {
       ctx.announce(EventName.STATE_SAVED.with(""));
@@ -50,10 +52,21 @@ record SaveResultHandler(EngineContext ctx, MasterRegistry registry) {
         master.quietUntil = was == null ? EngineTime.NEVER : announceAt(master, was.address());
         master.scheduleHellos();
         master.scheduleEvaluation();
-      } else if (!master.isIdle()) {
-        master.scheduleEvaluation(); // The failover may be waiting for this save.
+      } else if (mayAwaitSave(master, savedBefore)) {
+        master.scheduleEvaluation();
       }
     }
+  }
+
+  /** Waking every failover for the saves of all others would make the work quadratic. */
+  private static boolean mayAwaitSave(MonitoredMaster master, long savedBefore) {
+    if (master.failover() instanceof Failover.Electing electing) {
+      return electing.ownVote() > savedBefore;
+    }
+    if (master.failover() instanceof Failover.Reconfiguring reconfiguring) {
+      return reconfiguring.moved() > savedBefore;
+    }
+    return !master.isIdle();
   }
 
   private static boolean hasNewConfiguration(DurableState.Primary was, DurableState.Primary is) {

@@ -57,7 +57,7 @@ record SupervisorViewBuilder(EngineContext ctx, MasterRegistry registry) {
   private PrimaryView of(MonitoredMaster master) {
     // A master that is up is assumed to crash now.
     SelectionContext selection =
-        Assessor.assess(ctx, master).selection().on(SelectionContext.Occasion.OUTAGE);
+        Assessor.selection(ctx, master).on(SelectionContext.Occasion.OUTAGE);
     Map<Endpoint, Eligibility> eligibility = new LinkedHashMap<>();
     for (NodeSnapshot replica : selection.replicas()) {
       eligibility.put(

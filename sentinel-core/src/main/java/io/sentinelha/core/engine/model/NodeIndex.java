@@ -40,12 +40,18 @@ public final class NodeIndex {
         node.role.reported == Role.PRIMARY
             ? Optional.of(node.address)
             : node.info().replicatesFrom();
-    return groups.values().stream()
-        .filter(other -> other != node.group && leader.equals(Optional.of(other.master)))
-        .anyMatch(
-            other ->
-                byLink.values().stream()
-                    .noneMatch(n -> n.group == other && n.address.equals(node.group.master)));
+    for (GroupHandle other : groups.values()) {
+      if (other != node.group
+          && other.master.equals(leader.orElse(null))
+          && !hasNode(other, node.group.master)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private boolean hasNode(GroupHandle group, Endpoint address) {
+    return byLink.values().stream().anyMatch(n -> n.group == group && n.address.equals(address));
   }
 
   public int count() {
