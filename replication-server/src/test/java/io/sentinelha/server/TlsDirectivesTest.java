@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sentinelha.server.config.ServerConfig;
+import io.sentinelha.testkit.EachTlsProvider;
 import io.sentinelha.testkit.FreePorts;
 import io.sentinelha.testkit.Slow;
 import io.sentinelha.testkit.TestAuthority;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the directives that decide who may connect, and as whom. */
+@EachTlsProvider
 final class TlsDirectivesTest {
 
   private static final int TIMEOUT_MILLIS = 60_000;

@@ -11,6 +11,7 @@ import ch.qos.logback.core.read.ListAppender;
 import io.sentinelha.resp.net.TlsSettings;
 import io.sentinelha.server.config.ServerConfig;
 import io.sentinelha.server.config.ServerConfigException;
+import io.sentinelha.testkit.EachTlsProvider;
 import io.sentinelha.testkit.FreePorts;
 import io.sentinelha.testkit.RawClient;
 import io.sentinelha.testkit.Slow;
@@ -37,6 +38,7 @@ import org.slf4j.LoggerFactory;
 
 /** Tests TLS connections, client certificates and certificate reloading. */
 @Slow
+@EachTlsProvider
 final class TlsTest {
 
   /** The server checks its certificate files every ten seconds. */

@@ -2,6 +2,7 @@ package io.sentinelha.server.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.testkit.EachTlsProvider;
 import io.sentinelha.testkit.FreePorts;
 import io.sentinelha.testkit.Slow;
 import io.sentinelha.testkit.TestAuthority;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** With tls-replication, a replica connects over TLS and verifies the master's certificate. */
 @Slow
+@EachTlsProvider
 final class TlsLinkTest {
 
   @TempDir private Path folder;

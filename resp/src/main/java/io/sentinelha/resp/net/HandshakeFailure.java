@@ -1,5 +1,6 @@
 package io.sentinelha.resp.net;
 
+import io.netty.handler.ssl.NotSslRecordException;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
 
@@ -29,12 +30,13 @@ public final class HandshakeFailure {
           || t instanceof CertificateNotYetValidException) {
         text =
             "its certificate has expired or is not valid yet, " + t.getMessage() + " " + BAD_DATE;
+      } else if (t instanceof NotSslRecordException) {
+        text = "not an SSL/TLS record: is that port without TLS?";
       }
     }
     return TLS
         + " "
         + text.replaceAll("[^ -~]+", " ")
-            .replaceAll(": [0-9a-f]{16,}$", ": is that port without TLS?")
         + (isNameMismatch(failure) ? " " + BAD_NAME : "");
   }
 

@@ -17,6 +17,7 @@ import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 
@@ -40,6 +42,9 @@ public final class TlsFiles {
   static final int SESSION_CACHE_SIZE = 20_480;
   static final int SESSION_SECONDS = 300;
   static final List<String> PROTOCOLS = List.of("TLSv1.2", "TLSv1.3");
+
+  /** What a {@code tls-session-cache-timeout} of 0 stands for. */
+  private static final Duration JVM_SESSION_TIMEOUT = Duration.ofDays(1);
 
   private final Map<String, String> values;
 
@@ -57,7 +62,12 @@ public final class TlsFiles {
 
   /** Builds the context for incoming connections. */
   public SslContext server() {
-    return server(value("tls-auth-clients"), new PeerNames(List.of(), false));
+    return fastest("incoming connections", serverPolicy());
+  }
+
+  /** Throws what {@link #server} would, without loading a native library. */
+  public void checkServer() {
+    jdkContext(serverPolicy());
   }
 
   /**
@@ -66,10 +76,15 @@ public final class TlsFiles {
    */
   public SslContext peerServer() {
     PeerNames names = new PeerNames(peerNames().expected(), false);
-    return server(names.isEnabled() ? "yes" : value("tls-auth-clients"), names);
+    String clients = names.isEnabled() ? "yes" : value("tls-auth-clients");
+    return fastest("the cluster bus's listener", serverPolicy(clients, names));
   }
 
-  private SslContext server(String clients, PeerNames names) {
+  TlsPolicy serverPolicy() {
+    return serverPolicy(value("tls-auth-clients"), new PeerNames(List.of(), false));
+  }
+
+  private TlsPolicy serverPolicy(String clients, PeerNames names) {
     if (value("tls-cert-file").isEmpty() || value("tls-key-file").isEmpty()) {
       throw new IllegalArgumentException("TLS needs tls-cert-file and tls-key-file");
     }
@@ -79,29 +94,74 @@ public final class TlsFiles {
           "tls-ca-cert-file is needed to check certificates of clients: set it, or"
               + " tls-auth-clients no");
     }
+    long seconds = sessionLimit("tls-session-cache-timeout", SESSION_SECONDS);
+    var listener =
+        new TlsPolicy.Listener(
+            !asks
+                ? ClientAuth.NONE
+                : clients.equals("optional") ? ClientAuth.OPTIONAL : ClientAuth.REQUIRE,
+            !value("tls-session-caching").equals("no"),
+            sessionLimit("tls-session-cache-size", SESSION_CACHE_SIZE),
+            seconds == 0 ? JVM_SESSION_TIMEOUT : Duration.ofSeconds(seconds));
+    return policy("tls-", names, Optional.of(listener));
+  }
+
+  private TlsPolicy clientPolicy() {
+    if (!hasAuthorities()) {
+      throw new IllegalArgumentException("tls-replication needs tls-ca-cert-file");
+    }
+    String kind = value("tls-client-cert-file").isEmpty() ? "tls-" : "tls-client-";
+    return policy(kind, peerNames(), Optional.empty());
+  }
+
+  private TlsPolicy policy(String kind, PeerNames names, Optional<TlsPolicy.Listener> listener) {
     requireReadable();
     try {
       List<X509Certificate> authorities = authorities();
-      SslContextBuilder builder =
-          SslContextBuilder.forServer(PemReader.keyManagers(own("tls-", authorities)))
-              .sslProvider(SslProvider.JDK)
-              .protocols(protocols())
-              .sessionCacheSize(sessionLimit("tls-session-cache-size", SESSION_CACHE_SIZE))
-              .sessionTimeout(sessionLimit("tls-session-cache-timeout", SESSION_SECONDS))
-              .clientAuth(
-                  !asks
-                      ? ClientAuth.NONE
-                      : clients.equals("optional") ? ClientAuth.OPTIONAL : ClientAuth.REQUIRE);
-      serverCiphers().ifPresent(builder::ciphers);
-      if (hasAuthorities()) {
-        builder.trustManager(trustManager(authorities, names));
+      List<X509Certificate> certificates = new ArrayList<>();
+      Optional<KeyManagerFactory> keys = Optional.empty();
+      if (!value(kind + "cert-file").isEmpty()) {
+        CertificateAndKey own = own(kind, authorities);
+        keys = Optional.of(PemReader.keyManagers(own));
+        certificates.add(own.chain().get(0));
       }
-      return value("tls-session-caching").equals("no")
-          ? new NonResumingContext(() -> build(builder))
-          : build(builder);
+      if (listener.filter(port -> port.clients() == ClientAuth.NONE).isEmpty()) {
+        certificates.addAll(authorities);
+      }
+      return new TlsPolicy(
+          keys,
+          hasAuthorities() ? Optional.of(trustManager(authorities, names)) : Optional.empty(),
+          certificates,
+          protocols(),
+          !value("tls-ciphers").isBlank(),
+          !value("tls-ciphersuites").isBlank(),
+          value("tls-groups").isBlank() ? List.of() : KeyExchangeGroups.parse(value("tls-groups")),
+          listener);
     } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
       throw unusable(e);
     }
+  }
+
+  /** The JDK's context is always built, so that both providers accept the same settings. */
+  private SslContext fastest(String connections, TlsPolicy policy) {
+    return TlsProviders.choose(connections, policy, jdkContext(policy));
+  }
+
+  SslContext jdkContext(TlsPolicy policy) {
+    TlsPolicy.Listener listener = policy.listener().orElse(null);
+    if (listener == null) {
+      return build(toClient(SslContextBuilder.forClient(), policy));
+    }
+    SslContextBuilder builder =
+        SslContextBuilder.forServer(policy.keys().orElseThrow())
+            .sslProvider(SslProvider.JDK)
+            .protocols(policy.protocols())
+            .sessionCacheSize(listener.cacheSize())
+            .sessionTimeout(listener.timeout().toSeconds())
+            .clientAuth(listener.clients());
+    serverCiphers().ifPresent(builder::ciphers);
+    policy.trust().ifPresent(builder::trustManager);
+    return listener.resumes() ? build(builder) : new NonResumingContext(() -> build(builder));
   }
 
   private long sessionLimit(String name, long otherwise) {
@@ -143,9 +203,12 @@ public final class TlsFiles {
 
   /** Builds the context for outgoing connections; see {@link #clientHandler}. */
   public SslContext client() {
-    SslContextBuilder builder = SslContextBuilder.forClient();
-    toClient(builder);
-    return build(builder);
+    return fastest("outgoing connections", clientPolicy());
+  }
+
+  /** Throws what {@link #client} would, without loading a native library. */
+  public void checkClient() {
+    jdkContext(clientPolicy());
   }
 
   /**
@@ -158,27 +221,22 @@ public final class TlsFiles {
     return context.newHandler(channel.alloc(), host, -1);
   }
 
-  /** Adds the client certificate, if any, the trusted CAs and the check of the peer's name. */
+  /**
+   * Adds the client certificate, if any, the trusted CAs and the check of the peer's name. It
+   * selects the JDK's provider, which blocking sockets need.
+   */
   public void toClient(SslContextBuilder builder) {
-    if (!hasAuthorities()) {
-      throw new IllegalArgumentException("tls-replication needs tls-ca-cert-file");
-    }
-    requireReadable();
-    try {
-      List<X509Certificate> authorities = authorities();
-      builder
-          .sslProvider(SslProvider.JDK)
-          .endpointIdentificationAlgorithm(null)
-          .trustManager(trustManager(authorities, peerNames()))
-          .protocols(protocols());
-      ciphers().ifPresent(builder::ciphers);
-      String kind = value("tls-client-cert-file").isEmpty() ? "tls-" : "tls-client-";
-      if (!value(kind + "cert-file").isEmpty()) {
-        builder.keyManager(PemReader.keyManagers(own(kind, authorities)));
-      }
-    } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
-      throw unusable(e);
-    }
+    toClient(builder, clientPolicy());
+  }
+
+  private SslContextBuilder toClient(SslContextBuilder builder, TlsPolicy policy) {
+    ciphers().ifPresent(builder::ciphers);
+    policy.keys().ifPresent(builder::keyManager);
+    return builder
+        .sslProvider(SslProvider.JDK)
+        .endpointIdentificationAlgorithm(null)
+        .trustManager(policy.trust().orElseThrow())
+        .protocols(policy.protocols());
   }
 
   private static IllegalArgumentException unusable(Exception e) {

@@ -6,18 +6,18 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.embedded.EmbeddedChannel;
-import io.netty.handler.ssl.SslContext;
-import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
+import io.sentinelha.testkit.EachTlsProvider;
 import io.sentinelha.testkit.TestAuthority;
-import java.io.File;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@EachTlsProvider
 final class IncomingTlsTest {
 
   private final UnpooledByteBufAllocator memory = new UnpooledByteBufAllocator(true);
@@ -27,16 +27,16 @@ final class IncomingTlsTest {
   @BeforeEach
   void connect(@TempDir Path directory) throws Exception {
     TestAuthority authority = TestAuthority.loopback(directory, "tls");
-    File certificate = authority.certificateFile().toFile();
-    SslContext listening =
-        SslContextBuilder.forServer(certificate, authority.keyFile().toFile()).build();
+    String certificate = authority.certificateFile().toString();
+    TlsFiles files =
+        new TlsFiles(
+            Map.of(
+                "tls-cert-file", certificate,
+                "tls-ca-cert-file", certificate,
+                "tls-key-file", authority.keyFile().toString()));
     server.config().setAllocator(memory);
-    server.pipeline().addLast(IncomingTls.handler(listening, server));
-    SslHandler dialing =
-        SslContextBuilder.forClient()
-            .trustManager(certificate)
-            .build()
-            .newHandler(client.alloc(), "127.0.0.1", -1);
+    server.pipeline().addLast(IncomingTls.handler(files.server(), server));
+    SslHandler dialing = TlsFiles.clientHandler(files.client(), client, "127.0.0.1");
     client.pipeline().addLast(dialing);
   }
 

@@ -3,6 +3,7 @@ package io.sentinelha.resp.net;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.sentinelha.testkit.EachTlsProvider;
 import io.sentinelha.testkit.NeedsLinux;
 import java.io.File;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Keys as openssl writes them. */
 @NeedsLinux
+@EachTlsProvider
 final class OpenSslKeyTest {
 
   @TempDir private Path folder;
@@ -38,8 +40,8 @@ final class OpenSslKeyTest {
             "" + folder.resolve("key.pem"),
             "tls-key-file-pass",
             password,
-            "tls-auth-clients",
-            "no"));
+            "tls-ca-cert-file",
+            "" + folder.resolve("cert.pem")));
   }
 
   @ParameterizedTest
@@ -54,7 +56,11 @@ final class OpenSslKeyTest {
         "openssl genpkey -algorithm ed25519"
       })
   void aKeyOfAnyUsualFormIsTaken(String making) throws Exception {
-    assertThat(files(making, "word").server().isServer()).isTrue();
+    TlsFiles files = files(making, "word");
+
+    try (var connection = new EmbeddedTlsConnection(files.server(), files.client(), -1)) {
+      assertThat(connection.isEstablished()).isTrue();
+    }
   }
 
   @Test

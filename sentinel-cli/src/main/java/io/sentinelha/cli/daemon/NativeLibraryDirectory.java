@@ -8,8 +8,9 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * Chooses where Netty unpacks its native library, which systemd notification, syslog and TCP
- * keepalive settings need. The library cannot be loaded from a file system mounted noexec.
+ * Chooses where Netty unpacks its native libraries, which systemd notification, syslog, TCP
+ * keepalive settings and fast TLS need. A library cannot be loaded from a file system mounted
+ * noexec.
  */
 public final class NativeLibraryDirectory {
 

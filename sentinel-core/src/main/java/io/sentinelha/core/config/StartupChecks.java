@@ -96,7 +96,7 @@ final class StartupChecks {
     String directive = "tls-port";
     try {
       if (server.tlsPort != 0) {
-        files.server();
+        files.checkServer();
       } else if (server.metricsTls) {
         directive = "metrics-tls";
         throw new IllegalArgumentException(
@@ -104,7 +104,7 @@ final class StartupChecks {
       }
       if (server.tlsLinks) {
         directive = "tls-replication";
-        files.client();
+        files.checkClient();
       }
       return Optional.empty();
     } catch (IllegalArgumentException e) {

@@ -3,6 +3,7 @@ package io.sentinelha.core.bus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.resp.net.TlsFiles;
+import io.sentinelha.testkit.EachTlsProvider;
 import io.sentinelha.testkit.NeedsLinux;
 import io.sentinelha.testkit.TestAuthority;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The bus over TLS, by the same directives as the other connections of a supervisor. */
 @NeedsLinux
+@EachTlsProvider
 final class ClusterBusTlsTest {
 
   @TempDir private Path folder;

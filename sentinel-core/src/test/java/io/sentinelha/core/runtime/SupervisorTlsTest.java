@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 import io.sentinelha.core.config.ConfigFile;
 import io.sentinelha.core.config.ConfigSource;
 import io.sentinelha.core.config.ServerSettings;
+import io.sentinelha.testkit.EachTlsProvider;
 import io.sentinelha.testkit.FreePorts;
 import io.sentinelha.testkit.Slow;
 import io.sentinelha.testkit.TestAuthority;
@@ -40,6 +41,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that the TLS directives reach a running supervisor's listener and links. */
 @Slow
+@EachTlsProvider
 final class SupervisorTlsTest {
 
   private static final int TIMEOUT_MILLIS = 60_000;

@@ -42,6 +42,9 @@ public record MemoryShares(long heap, long direct) {
 
   private static final long MAX_POOLED_BYTES = 10 << 20;
 
+  /** Less than the JVM would need to compile its own TLS code. */
+  private static final long MIN_NATIVE_TLS_BYTES = 4 << 20;
+
   public static MemoryShares ofProcess() {
     return Objects.requireNonNull(OF_PROCESS.get());
   }
@@ -80,6 +83,11 @@ public record MemoryShares(long heap, long direct) {
   /** As {@link #pagesAndOutput}, but with the read buffers and the unused part of Netty's pool. */
   public long allocatedDirect() {
     return direct - direct / 64 - (3 << 20);
+  }
+
+  /** The native memory of TLS connections: what the JVM's limits leave of the process's. */
+  public long nativeTls() {
+    return Math.max(MIN_NATIVE_TLS_BYTES, direct / 2 - (12 << 20));
   }
 
   /** The requests that may be received at the same time. */
