@@ -17,6 +17,7 @@ import io.sentinelha.bench.supervisor.RestoreBench;
 import io.sentinelha.bench.supervisor.ScaleBench;
 import io.sentinelha.bench.supervisor.SwitchoverBench;
 import io.sentinelha.bench.support.RunDirectories;
+import io.sentinelha.bench.tls.TlsBench;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -44,6 +45,7 @@ import picocli.CommandLine.Command;
       FullSyncBench.class,
       RecoveryBench.class,
       ProxyBench.class,
+      TlsBench.class,
       CommandLine.HelpCommand.class
     })
 final class Main {
