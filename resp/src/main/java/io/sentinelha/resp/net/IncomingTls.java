@@ -1,9 +1,9 @@
 package io.sentinelha.resp.net;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
+import io.netty.handler.ssl.ReferenceCountedOpenSslEngine;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 
@@ -19,15 +19,26 @@ public final class IncomingTls {
   public static SslHandler handler(SslContext context, Channel channel) {
     SslHandler handler = context.newHandler(channel.alloc());
     handler.setHandshakeTimeoutMillis(0);
-    handler.setCumulator(IncomingTls::cumulate);
+    // After the handshake, BoringSSL consumes incomplete records too, so no copy is needed.
+    boolean isNative = handler.engine() instanceof ReferenceCountedOpenSslEngine;
+    handler.setCumulator(
+        (allocator, rest, received) ->
+            isNative && !rest.isReadable() && handler.handshakeFuture().isSuccess()
+                ? replace(rest, received)
+                : cumulate(rest, received));
     return handler;
+  }
+
+  private static ByteBuf replace(ByteBuf empty, ByteBuf received) {
+    empty.release();
+    return received;
   }
 
   /**
    * Keeps an incomplete record on the heap, in no more space than one read beyond it. Netty's own
    * buffer grows to 512 kB of direct memory for every connection that sends steadily.
    */
-  private static ByteBuf cumulate(ByteBufAllocator allocator, ByteBuf rest, ByteBuf received) {
+  private static ByteBuf cumulate(ByteBuf rest, ByteBuf received) {
     try {
       byte[] both = new byte[rest.readableBytes() + received.readableBytes()];
       return Unpooled.wrappedBuffer(both).clear().writeBytes(rest).writeBytes(received);
