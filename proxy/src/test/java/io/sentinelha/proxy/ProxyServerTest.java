@@ -319,6 +319,8 @@ final class ProxyServerTest {
 
     assertThat(call("INCR", "a")).isEqualTo("1");
     assertThat(master.connectionsToStall).hasValue(0);
-    assertThat(master.commands).containsSubsequence("INCR a", "WAIT 1 2000");
+    assertThat(master.commands)
+        .map(command -> command.replaceFirst("^(WAIT 1) [0-9]+$", "$1")) // The time that is left.
+        .containsSubsequence("INCR a", "WAIT 1");
   }
 }
