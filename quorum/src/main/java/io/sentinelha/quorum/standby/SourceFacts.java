@@ -1,0 +1,63 @@
+package io.sentinelha.quorum.standby;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * What a link has found out about its source, for the checks of the commands.
+ *
+ * @param sentinels as configured; empty for a lone server
+ * @param name the master's name at those
+ * @param address of the master; empty while it is unknown
+ * @param problem why the source cannot be followed; empty if it can
+ * @param server the master's product and version, such as {@code valkey 9.1.0}
+ * @param dataBytes the memory that its data takes
+ * @param modules their names, separated by commas
+ * @param isStopped a switchover has stopped its writes
+ */
+public record SourceFacts(
+    String sentinels,
+    String name,
+    String address,
+    String problem,
+    String runId,
+    String server,
+    long dataBytes,
+    long keys,
+    String modules,
+    boolean isStopped) {
+
+  Map<String, String> fields() {
+    Map<String, String> fields = new LinkedHashMap<>();
+    fields.put("source-sentinels", sentinels);
+    fields.put("source-name", name);
+    fields.put("source-address", address);
+    fields.put("source-problem", problem);
+    fields.put("source-run-id", runId);
+    fields.put("source-server", server);
+    fields.put("source-data-bytes", Long.toString(dataBytes));
+    fields.put("source-keys", Long.toString(keys));
+    fields.put("source-modules", modules);
+    fields.put("source-stopped", isStopped ? "1" : "0");
+    return fields;
+  }
+
+  static SourceFacts of(Map<String, String> fields) {
+    return new SourceFacts(
+        fields.getOrDefault("source-sentinels", ""),
+        fields.getOrDefault("source-name", ""),
+        fields.getOrDefault("source-address", ""),
+        fields.getOrDefault("source-problem", ""),
+        fields.getOrDefault("source-run-id", ""),
+        fields.getOrDefault("source-server", ""),
+        number(fields, "source-data-bytes"),
+        number(fields, "source-keys"),
+        fields.getOrDefault("source-modules", ""),
+        number(fields, "source-stopped") == 1);
+  }
+
+  static long number(Map<String, String> fields, String name) {
+    String text = fields.getOrDefault(name, "");
+    return text.matches("\\d{1,18}") ? Long.parseLong(text) : -1;
+  }
+}

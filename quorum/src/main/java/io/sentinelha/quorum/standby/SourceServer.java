@@ -1,0 +1,14 @@
+package io.sentinelha.quorum.standby;
+
+/**
+ * A server of the source, as its INFO shows it.
+ *
+ * @param isUsable a replica's link is up; a master has no guard that the link would satisfy
+ * @param uptimeMillis at least this long
+ */
+public record SourceServer(
+    String address,
+    boolean isMaster,
+    boolean isUsable,
+    ReplicationState state,
+    long uptimeMillis) {}

@@ -1,0 +1,130 @@
+package io.sentinelha.quorum.standby;
+
+import io.sentinelha.quorum.standby.SyncVerdict.Refused;
+import io.sentinelha.quorum.view.Position;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+
+/**
+ * The link's decision before a sync: no fault at the source may erase the standby. A partial sync
+ * needs the same consent as a full one, because the source's server chooses between them.
+ *
+ * @param head the position in the head's PSYNC; empty if it has none
+ * @param servers the servers of the source that answer. The master was asked first
+ */
+public record SyncRule(LinkPermit permit, Optional<Position> head, List<SourceServer> servers) {
+
+  public SyncVerdict decide() {
+    Optional<SourceServer> master = master(servers);
+    // A replica does not count the link for WAIT or the guard, and spares the master the fork.
+    Optional<SourceServer> best =
+        candidates(servers)
+            .max(
+                Comparator.<SourceServer, Boolean>comparing(s -> !s.isMaster())
+                    .thenComparingLong(s -> s.state().offset()));
+    if (best.isEmpty()) {
+      return Refused.NO_SERVER;
+    }
+    if (permit.role().kind() == GroupRole.Kind.SEEDING) {
+      return master.isPresent() ? once(best.get(), 0) : Refused.NO_MASTER;
+    }
+    return judge(best.get(), master);
+  }
+
+  /**
+   * Whether the link should leave the server that it uses. Without another one it stays, because
+   * the last writes of a failed source may still be on their way.
+   *
+   * @param isSilent whether nothing has arrived from the server for some seconds
+   */
+  public static boolean mustLeave(String address, boolean isSilent, List<SourceServer> servers) {
+    Optional<SourceServer> used =
+        servers.stream().filter(s -> s.address().equals(address)).findAny();
+    if (used.filter(s -> s.isMaster() && !s.isUsable()).isPresent()) {
+      return true;
+    }
+    List<SourceServer> candidates = candidates(servers).toList();
+    return !candidates.isEmpty() && used.map(s -> !candidates.contains(s)).orElse(isSilent);
+  }
+
+  private static Optional<SourceServer> master(List<SourceServer> servers) {
+    return servers.stream().filter(SourceServer::isMaster).findFirst();
+  }
+
+  /** A replica with another ID than the master's still follows a former master. */
+  private static Stream<SourceServer> candidates(List<SourceServer> servers) {
+    Optional<String> id = master(servers).map(master -> master.state().id());
+    return servers.stream()
+        .filter(SourceServer::isUsable)
+        .filter(s -> id.isEmpty() || id.get().equals(s.state().id()));
+  }
+
+  private SyncVerdict judge(SourceServer server, Optional<SourceServer> master) {
+    StandbyData seen = permit.dataFor(head);
+    if (seen.latest().isEmpty() && head.isEmpty()) {
+      return Refused.UNKNOWN;
+    }
+    StandbyData data =
+        seen.latest().isPresent()
+            ? seen
+            : new StandbyData(List.of(head.orElseThrow()), 0, OptionalLong.empty());
+    Position latest = data.latest().orElseThrow();
+    // A replica forgets its previous ID in a full sync, so its master speaks for it.
+    ReplicationState source = master.orElse(server).state();
+
+    // Otherwise the head has restarted, and the supervisors' offset may be an old one from disk.
+    Optional<Position> known =
+        head.filter(
+            own ->
+                own.history().equals(latest.history())
+                    || (own.offset() >= latest.offset() && source.shares(own.history()) >= 0));
+    if (known.isPresent()) {
+      long needed = Math.max(known.get().offset(), latest.offset());
+      if (source.shares(known.get().history()) >= needed) {
+        return once(server, needed);
+      }
+    }
+    if (master.isEmpty()) {
+      return Refused.NO_MASTER;
+    }
+    long kept = sharedOffset(data, source);
+    if (kept < 0) {
+      return Refused.UNRELATED;
+    }
+    if (source.id().equals(latest.history())) {
+      return once(server, Math.max(latest.offset(), source.offset()));
+    }
+    if (known.filter(own -> own.offset() > latest.offset()).isPresent()) {
+      return Refused.UNSEEN;
+    }
+    return isFailover(data, kept, master.get()) ? once(server, source.offset()) : Refused.OLDER;
+  }
+
+  /** How much of the standby's data is in the source's history; negative if none is. */
+  private static long sharedOffset(StandbyData data, ReplicationState source) {
+    return data.histories().stream()
+        .mapToLong(own -> Math.min(own.offset(), source.shares(own.history())))
+        .max()
+        .orElse(-1);
+  }
+
+  /**
+   * Whether a failover explains what the source lacks. A master that has restarted from an old
+   * snapshot shows the same IDs as a promoted replica, but only the replica was running already.
+   */
+  private static boolean isFailover(StandbyData data, long kept, SourceServer master) {
+    return data.ageMillis().isPresent()
+        && master.uptimeMillis() > data.ageMillis().getAsLong()
+        && kept >= data.floor();
+  }
+
+  /** A server that is behind would send a full sync, and take the standby back. */
+  private static SyncVerdict once(SourceServer server, long offset) {
+    return server.state().offset() >= offset
+        ? new SyncVerdict.Allowed(server, new Position(server.state().id(), offset))
+        : Refused.BEHIND;
+  }
+}

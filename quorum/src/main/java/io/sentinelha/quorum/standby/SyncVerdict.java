@@ -1,0 +1,48 @@
+package io.sentinelha.quorum.standby;
+
+import io.sentinelha.quorum.view.Position;
+
+/** Whether the head may replicate from the source now. */
+public sealed interface SyncVerdict permits SyncVerdict.Allowed, SyncVerdict.Refused {
+
+  /**
+   * It may use this server.
+   *
+   * @param least what a snapshot from it must have
+   */
+  record Allowed(SourceServer server, Position least) implements SyncVerdict {
+
+    /** Checks the reply to PSYNC, because the server may have been emptied since its INFO. */
+    public boolean admitsSnapshot(Position snapshot) {
+      return snapshot.history().equals(least.history()) && snapshot.offset() >= least.offset();
+    }
+  }
+
+  /** Why it may not. */
+  enum Refused implements SyncVerdict {
+    NO_SERVER(false, "the source has no replica whose link is up, and no master without a guard"),
+    NO_MASTER(false, "the source's master does not answer, or is a replica"),
+    BEHIND(false, "the source's servers have not caught up with the standby"),
+    UNSEEN(false, "the supervisors have not seen the head's last writes yet"),
+    UNKNOWN(true, "neither the head nor the supervisors know where the standby's data came from"),
+    UNRELATED(true, "the source has none of the standby's replication IDs"),
+    OLDER(true, "the source has lost writes that the standby has, and no failover explains that");
+
+    private final boolean isDiverged;
+    private final String text;
+
+    Refused(boolean isDiverged, String text) {
+      this.isDiverged = isDiverged;
+      this.text = text;
+    }
+
+    /** Whether an operator must decide. */
+    public boolean isDiverged() {
+      return isDiverged;
+    }
+
+    public String text() {
+      return text;
+    }
+  }
+}
