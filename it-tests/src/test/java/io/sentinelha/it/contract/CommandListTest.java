@@ -45,6 +45,7 @@ final class CommandListTest {
           "sentinel|remove-supervisor",
           "sentinel|proxy",
           "sentinel|removals",
+          "sentinel|standby",
           "sentinel|primary",
           "sentinel|primaries",
           "sentinel|get-primary-addr-by-name",

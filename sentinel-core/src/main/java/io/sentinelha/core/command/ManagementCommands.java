@@ -79,13 +79,17 @@ record ManagementCommands(Supplier<SupervisorView> view, EngineGateway engine, P
     long port = request.number(3);
     String ip = request.text(2);
     CandidateId candidate = CandidateId.parse(request.text(5));
-    // Keep reading: peers ask about hundreds of masters at once, and each vote is saved first.
-    PipelinedReply later = call.deferPipelined();
-    engine.submit(
+    submitPipelined(
+        call,
         id ->
             new Event.IsDownAsked(
-                id, ip, port, epoch, candidate.id(), candidate.electorate(), candidate.ordered()),
-        answer -> later.complete(to -> write(to, answer)));
+                id, ip, port, epoch, candidate.id(), candidate.electorate(), candidate.ordered()));
+  }
+
+  /** Keeps reading: peers ask about hundreds of masters at once, and each answer is saved first. */
+  void submitPipelined(CommandCall call, LongFunction<Event> event) {
+    PipelinedReply later = call.deferPipelined();
+    engine.submit(event, answer -> later.complete(to -> write(to, answer)));
   }
 
   void monitor(CommandCall call) {

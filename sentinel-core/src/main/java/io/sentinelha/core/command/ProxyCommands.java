@@ -5,11 +5,15 @@ import io.sentinelha.core.engine.ProxyState;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.quorum.standby.LinkStatus;
+import io.sentinelha.quorum.standby.RoleRecord;
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.ReplyBuffer;
 import io.sentinelha.resp.server.CommandCall;
+import java.util.HashMap;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -18,6 +22,8 @@ import java.util.regex.Pattern;
 record ProxyCommands(Supplier<SupervisorView> view, LongSupplier clock, EngineGateway engine) {
   private static final Pattern TOKEN = Pattern.compile("[!-~]{1,300}");
   private static final Pattern ZONE = Pattern.compile("\\P{Cntrl}{0,300}");
+  private static final Pattern TEXT = Pattern.compile("\\P{Cntrl}{0,2000}");
+  private static final int MAX_LINK_ARGUMENTS = 101;
   private static final Pattern NUMBER = Pattern.compile("\\d{1,18}");
 
   void handle(CommandCall call) {
@@ -32,6 +38,11 @@ record ProxyCommands(Supplier<SupervisorView> view, LongSupplier clock, EngineGa
       writeInstructions(call.reply(), master);
     } else if (action.equals("leave") && args.count() == 5) {
       engine.post(new Event.ProxyLeft(master.name(), checked(args, 4, TOKEN)));
+      call.reply().ok();
+    } else if (action.equals("link")
+        && args.count() % 2 == 1
+        && args.count() <= MAX_LINK_ARGUMENTS) {
+      engine.post(new Event.LinkReported(master.name(), checked(args, 4, TOKEN), link(args)));
       call.reply().ok();
     } else if (action.equals("list") && args.count() == 4) {
       writeList(call.reply(), master.proxies());
@@ -50,6 +61,14 @@ record ProxyCommands(Supplier<SupervisorView> view, LongSupplier clock, EngineGa
         Long.parseLong(checked(args, 9, NUMBER)));
   }
 
+  private static LinkStatus link(Args args) {
+    Map<String, String> fields = new HashMap<>();
+    for (int i = 5; i < args.count(); i += 2) {
+      fields.put(args.text(i), checked(args, i + 1, TEXT));
+    }
+    return LinkStatus.of(fields).orElseThrow(() -> CommandError.SYNTAX);
+  }
+
   private static String checked(Args args, int index, Pattern allowed) {
     if (!allowed.matcher(args.text(index)).matches()) {
       throw CommandError.SYNTAX;
@@ -57,8 +76,12 @@ record ProxyCommands(Supplier<SupervisorView> view, LongSupplier clock, EngineGa
     return args.text(index);
   }
 
-  private static void writeInstructions(ReplyBuffer reply, PrimaryView master) {
-    reply.map(6);
+  private void writeInstructions(ReplyBuffer reply, PrimaryView master) {
+    boolean hasRole = !master.standby().record().equals(RoleRecord.NONE);
+    reply.map(hasRole ? 7 : 6);
+    if (hasRole) {
+      reply.bulk("role").bulk(master.standby().reportAt(clock.getAsLong()).toString());
+    }
     reply.bulk("ip").bulk(master.address().host());
     reply.bulk("port").bulk(Integer.toString(master.address().port()));
     reply.bulk("config-epoch").bulk(Long.toString(master.proxies().epoch()));

@@ -68,6 +68,7 @@ public record SentinelCommands(
         .on("sentinel|remove-supervisor", removals::supervisor)
         .on("sentinel|removals", removals::forwarded)
         .on("sentinel|proxy", new ProxyCommands(view, clock, engine)::handle)
+        .on("sentinel|standby", new StandbyCommands(management, clock)::handle)
         .on("sentinel|set", management::set)
         .on("sentinel|reset", management::reset)
         .on("sentinel|failover", management::failover)

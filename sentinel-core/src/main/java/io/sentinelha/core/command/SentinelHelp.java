@@ -60,6 +60,8 @@ final class SentinelHelp {
           "    Used between supervisors: the replicas and supervisors that were removed.",
           "PROXY LIST <name>",
           "    Show the proxies of a master. They use PROXY REPORT and PROXY LEAVE.",
+          "STANDBY STATUS <name>",
+          "    Show the group's role and its link. 'sentinel standby' uses ROLE and HOLD, peers RECORD.",
           "SET <name> <option> <value> [<option> <value> ...]",
           "    Change settings of a master: here, or on all members of a cluster.",
           "RENAMED-COMMANDS <name>",

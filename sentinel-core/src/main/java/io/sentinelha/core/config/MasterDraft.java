@@ -9,6 +9,8 @@ import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Guard;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.Removal;
+import io.sentinelha.core.engine.SavedRole;
+import io.sentinelha.core.engine.SettingOptions;
 import io.sentinelha.core.engine.TextValidator;
 import io.sentinelha.core.engine.WriteSafety;
 import io.sentinelha.quorum.Epoch;
@@ -42,6 +44,9 @@ final class MasterDraft extends ConfigDraft {
 
   /** No directive sets it: it comes from the state file. */
   Optional<View> view = Optional.empty();
+
+  /** From the state file too. */
+  SavedRole role = SavedRole.NONE;
 
   /** The base of relative script paths. */
   final Path directory;
@@ -105,6 +110,7 @@ final class MasterDraft extends ConfigDraft {
       case "max-failover-delay" -> settings.withMaxFailoverDelayMillis(args.millis(0, 0));
       case "failover-cooldown" -> settings.withFailoverCooldownMillis(args.millis(0, 0));
       case "write-safety" -> settings.withWriteSafety(writeSafety(value));
+      case "standby-link" -> settings.withStandbyLink(parse(value, SettingOptions::link));
       case AcceptedDifferences.OPTION ->
           settings.withAcceptedDifferences(parse(value, AcceptedDifferences::parse));
       default -> parse(value, text -> settings.withZones(settings.zones().with(directive, text)));
@@ -137,6 +143,7 @@ final class MasterDraft extends ConfigDraft {
       case "write-safety" ->
           line(settings.writeSafety() == WriteSafety.NONE ? "" : settings.writeSafety().wireName());
       case AcceptedDifferences.OPTION -> line(settings.acceptedDifferences().toString());
+      case "standby-link" -> line(settings.standbyLink().map(Endpoint::toString).orElse(""));
       case "config-epoch" -> line(master.configEpoch());
       case "leader-epoch" -> line(master.leaderEpoch());
       case "failover-pause" -> master.pause().map(MasterDraft::arguments).stream().toList();
@@ -278,6 +285,7 @@ final class MasterDraft extends ConfigDraft {
         peers.values().stream().filter(peer -> !peer.runId().equals(myId)).toList(),
         pause,
         removals,
-        view);
+        view,
+        role);
   }
 }

@@ -6,6 +6,7 @@ import io.sentinelha.core.config.directives.Directive.Scope;
 import io.sentinelha.core.config.directives.Directives;
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.DurableState.Primary;
+import io.sentinelha.core.engine.SavedRole;
 import io.sentinelha.resp.lines.InvalidValueException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -136,7 +137,8 @@ record OperatorEdits(Set<Slot> slots) {
         (has("known-sentinel", name) ? file : running).peers(),
         running.pause(),
         running.removals(),
-        running.view());
+        running.view(),
+        has(ConfigSnapshot.ADDRESS, name) ? SavedRole.NONE : running.role());
   }
 
   private static void replace(Directive directive, ConfigDraft draft, List<List<String>> lines) {

@@ -1,5 +1,6 @@
 package io.sentinelha.core.config;
 
+import io.sentinelha.core.engine.SavedRole;
 import io.sentinelha.quorum.view.View;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -19,6 +20,7 @@ import java.util.Optional;
  * @param masters by master name, then by directive
  * @param removed masters that were removed at run time but still appear in read-only lines
  * @param views by master name. They have no directive, so that earlier releases ignore them
+ * @param roles by master name. They have no directive, so that no redeployment changes them
  * @param requirePassHash of the configured {@code requirepass}, if users are saved that override it
  */
 record StateFileContent(
@@ -27,10 +29,12 @@ record StateFileContent(
     Map<String, Map<String, Replacement>> masters,
     List<String> removed,
     Map<String, View> views,
+    Map<String, SavedRole> roles,
     Optional<String> requirePassHash) {
 
   static final StateFileContent EMPTY =
-      new StateFileContent(Map.of(), Map.of(), Map.of(), List.of(), Map.of(), Optional.empty());
+      new StateFileContent(
+          Map.of(), Map.of(), Map.of(), List.of(), Map.of(), Map.of(), Optional.empty());
 
   /**
    * The run-time value of a directive.
@@ -46,6 +50,7 @@ record StateFileContent(
     masters = copyOf(masters);
     removed = List.copyOf(removed);
     views = copyOf(views);
+    roles = copyOf(roles);
   }
 
   /** Preserves the order of the file. */
@@ -60,6 +65,7 @@ record StateFileContent(
   boolean differsOnlyInViews(StateFileContent other) {
     return !views.equals(other.views)
         && other.equals(
-            new StateFileContent(server, sentinel, masters, removed, other.views, requirePassHash));
+            new StateFileContent(
+                server, sentinel, masters, removed, other.views, roles, requirePassHash));
   }
 }

@@ -6,6 +6,7 @@ import io.sentinelha.core.config.directives.Directive.Scope;
 import io.sentinelha.core.config.directives.Directives;
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.DurableState.Primary;
+import io.sentinelha.core.engine.SavedRole;
 import io.sentinelha.quorum.view.View;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -46,10 +47,15 @@ final class StateFileDiff {
     written.primaries().forEach(master -> writtenMasters.put(master.name(), master));
     Map<String, Map<String, Replacement>> masters = new LinkedHashMap<>();
     Map<String, View> views = new LinkedHashMap<>();
+    Map<String, SavedRole> roles = new LinkedHashMap<>();
     for (Primary master : wanted.primaries()) {
       Optional<Primary> existing = Optional.ofNullable(writtenMasters.remove(master.name()));
       if (!master.view().equals(existing.flatMap(Primary::view))) {
         master.view().ifPresent(view -> views.put(master.name(), view));
+      }
+      if (!master.role().equals(existing.map(Primary::role).orElse(SavedRole.NONE))
+          && !master.role().equals(SavedRole.NONE)) {
+        roles.put(master.name(), master.role());
       }
       Map<String, Replacement> values = compare(master, existing);
       if (!values.isEmpty()) {
@@ -65,7 +71,7 @@ final class StateFileDiff {
             ? Optional.of(DefaultUser.hash(configured.server.requirePass.orElse("")))
             : Optional.empty();
     return new StateFileContent(
-        settings, sentinel, masters, List.copyOf(removed), views, requirePassHash);
+        settings, sentinel, masters, List.copyOf(removed), views, roles, requirePassHash);
   }
 
   private static Map<String, Replacement> server(

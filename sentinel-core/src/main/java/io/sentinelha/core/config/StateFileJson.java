@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.sentinelha.core.config.StateFileContent.Replacement;
-import io.sentinelha.quorum.view.View;
+import io.sentinelha.core.engine.SavedRole;
 import io.sentinelha.quorum.view.ViewText;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Reads and writes the state file as JSON:
@@ -57,6 +58,9 @@ final class StateFileJson {
     ObjectNode views = MAPPER.createObjectNode();
     stateFile.views().forEach((master, view) -> views.put(master, view.toString()));
     putUnlessEmpty(root, "views", views);
+    ObjectNode roles = MAPPER.createObjectNode();
+    stateFile.roles().forEach((master, role) -> roles.put(master, role.toString()));
+    putUnlessEmpty(root, "roles", roles);
     stateFile.requirePassHash().ifPresent(hash -> root.put(REQUIREPASS_HASH, hash));
     StringWriter text = new StringWriter();
     try (JsonGenerator json = MAPPER.createGenerator(text)) {
@@ -112,18 +116,21 @@ final class StateFileJson {
           replacements(root.path("sentinel"), "sentinel"),
           masters,
           texts(root.path("removed"), "removed"),
-          views(root.path("views")),
+          parsed(root, "views", "a view", ViewText::view),
+          parsed(root, "roles", "a role record", SavedRole::parse),
           Optional.ofNullable(root.path(REQUIREPASS_HASH).textValue()));
     }
 
-    private Map<String, View> views(JsonNode node) throws ConfigException {
-      Map<String, View> views = new LinkedHashMap<>();
-      for (Map.Entry<String, JsonNode> entry : fieldsOf(node, "views")) {
-        Optional<View> view = ViewText.view(entry.getValue().asText());
-        require(view.isPresent(), "\"views." + entry.getKey() + "\" is not a view");
-        views.put(entry.getKey(), view.orElseThrow());
+    private <T> Map<String, T> parsed(
+        JsonNode root, String key, String kind, Function<String, Optional<T>> parser)
+        throws ConfigException {
+      Map<String, T> values = new LinkedHashMap<>();
+      for (Map.Entry<String, JsonNode> entry : fieldsOf(root.path(key), key)) {
+        Optional<T> value = parser.apply(entry.getValue().asText());
+        require(value.isPresent(), "\"" + key + "." + entry.getKey() + "\" is not " + kind);
+        values.put(entry.getKey(), value.orElseThrow());
       }
-      return views;
+      return values;
     }
 
     private Map<String, Replacement> replacements(JsonNode node, String where)

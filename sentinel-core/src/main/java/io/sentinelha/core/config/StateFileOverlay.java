@@ -6,6 +6,7 @@ import io.sentinelha.core.config.directives.Directive.Scope;
 import io.sentinelha.core.config.directives.Directive.Shape;
 import io.sentinelha.core.config.directives.Directives;
 import io.sentinelha.core.engine.DurableState.Primary;
+import io.sentinelha.core.engine.SavedRole;
 import io.sentinelha.quorum.view.View;
 import io.sentinelha.resp.lines.InvalidValueException;
 import java.util.ArrayList;
@@ -39,6 +40,7 @@ final class StateFileOverlay {
     stateFile.sentinel().forEach(overlay::sentinel);
     stateFile.masters().forEach(overlay::master);
     stateFile.views().forEach(overlay::view);
+    stateFile.roles().forEach(overlay::role);
     return overlay.problems;
   }
 
@@ -103,6 +105,13 @@ final class StateFileOverlay {
     MasterDraft draft = result.state.masters.get(name);
     if (draft != null) {
       draft.view = Optional.of(view);
+    }
+  }
+
+  private void role(String name, SavedRole role) {
+    MasterDraft draft = result.state.masters.get(name);
+    if (draft != null) {
+      draft.role = role;
     }
   }
 

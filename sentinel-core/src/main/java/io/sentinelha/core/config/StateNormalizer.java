@@ -77,7 +77,8 @@ final class StateNormalizer {
         peers(master.peers(), myId),
         master.pause(),
         master.removals(),
-        master.view());
+        master.view(),
+        master.role());
   }
 
   private static List<Peer> peers(List<Peer> peers, String myId) {

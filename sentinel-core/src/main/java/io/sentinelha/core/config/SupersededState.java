@@ -2,6 +2,7 @@ package io.sentinelha.core.config;
 
 import io.sentinelha.core.config.StateFileContent.Replacement;
 import io.sentinelha.core.config.directives.Directive;
+import io.sentinelha.core.engine.SavedRole;
 import io.sentinelha.quorum.view.View;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -27,6 +28,7 @@ final class SupersededState {
   private final Map<String, Replacement> server;
   private final Map<String, Map<String, Replacement>> masters;
   private final Map<String, View> views;
+  private final Map<String, SavedRole> roles;
 
   private SupersededState(StateFileContent saved, String name, ParsedConfig configured) {
     this.configured = configured;
@@ -34,6 +36,7 @@ final class SupersededState {
     this.server = new LinkedHashMap<>(saved.server());
     this.masters = new LinkedHashMap<>(saved.masters());
     this.views = new LinkedHashMap<>(saved.views());
+    this.roles = new LinkedHashMap<>(saved.roles());
   }
 
   /**
@@ -52,6 +55,7 @@ final class SupersededState {
         state.masters,
         saved.removed(),
         state.views,
+        state.roles,
         saved.requirePassHash());
   }
 
@@ -77,6 +81,7 @@ final class SupersededState {
     Replacement replicas = saved.get("known-replica");
     if (replicas == null || !names(replicas.value(), address)) {
       views.remove(name);
+      roles.remove(name); // It would spread to the other group.
     }
     configured.warn(
         origin,

@@ -92,12 +92,38 @@ public record DurableState(
       List<Peer> peers,
       Optional<Pause> pause,
       List<Removal> removals,
-      Optional<View> view) {
-
+      Optional<View> view,
+      SavedRole role) {
     public Primary {
       replicas = List.copyOf(replicas);
       peers = List.copyOf(peers);
       removals = List.copyOf(removals);
+    }
+
+    /** A master that has never been a standby or a source. */
+    public Primary(
+        String name,
+        Endpoint address,
+        Epoch configEpoch,
+        Epoch leaderEpoch,
+        PrimarySettings settings,
+        List<Endpoint> replicas,
+        List<Peer> peers,
+        Optional<Pause> pause,
+        List<Removal> removals,
+        Optional<View> view) {
+      this(
+          name,
+          address,
+          configEpoch,
+          leaderEpoch,
+          settings,
+          replicas,
+          peers,
+          pause,
+          removals,
+          view,
+          SavedRole.NONE);
     }
 
     /** A master without a view. */

@@ -1,5 +1,8 @@
 package io.sentinelha.core.engine;
 
+import io.sentinelha.quorum.standby.GroupRole;
+import io.sentinelha.quorum.standby.LinkStatus;
+import io.sentinelha.quorum.standby.RoleRecord;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,7 +57,12 @@ public sealed interface Event
         Event.RemovalsAnswered,
         Event.MemberRemoved,
         Event.ProxyReported,
-        Event.ProxyLeft {
+        Event.ProxyLeft,
+        Event.ChangeGroupRole,
+        Event.RoleTold,
+        Event.RoleAnswered,
+        Event.HoldProxies,
+        Event.LinkReported {
 
   /** The state is loaded and the listener is open. */
   record Started() implements Event {}
@@ -210,6 +218,15 @@ public sealed interface Event
   record RemovalsAnswered(LinkId link, long attempt, long masterId, long revision, boolean accepted)
       implements Event, OfMaster {}
 
+  /**
+   * The answer to {@link LinkRequest.TellRole}.
+   *
+   * @param answer empty if the peer cannot save, or has refused
+   */
+  record RoleAnswered(
+      LinkId link, long attempt, long masterId, Optional<RoleAnswer> answer, boolean isRefused)
+      implements Event, OfMaster {}
+
   /** The answer to {@link LinkRequest.RemoveMember}. */
   record MemberRemoved(LinkId link, long attempt, Optional<String> error)
       implements Event, OfConnection {}
@@ -278,6 +295,24 @@ public sealed interface Event
   record ProxyReported(String name, ProxyState.Status status) implements Event {}
 
   record ProxyLeft(String name, String id) implements Event {}
+
+  /** A proxy reports on its link to a standby's source. */
+  record LinkReported(String name, String proxyId, LinkStatus status) implements Event {}
+
+  /**
+   * Start to change a group's role.
+   *
+   * @param version the change is dropped unless the group still has this {@link
+   *     StandbyView#version}
+   */
+  record ChangeGroupRole(long requestId, String name, GroupRole.Kind kind, long version)
+      implements Event {}
+
+  /** A peer sends its role record. */
+  record RoleTold(long requestId, String name, RoleRecord record) implements Event {}
+
+  /** Have the proxies hold their clients for this long, or until the next configuration. */
+  record HoldProxies(long requestId, String name, long millis) implements Event {}
 
   record FlushConfig(long requestId) implements Event {}
 

@@ -25,6 +25,7 @@ public enum EventName {
   FAILOVER_UNSAFE("+failover-unsafe"),
   FENCE("+fence"),
   FIX_SLAVE_CONFIG("+fix-slave-config", Level.NOTICE),
+  GROUP_ROLE("+group-role"),
   GUARD_FIX("+guard-fix"),
   GUARD_SATISFIED("-guard-unsatisfied"),
   GUARD_UNSATISFIED("+guard-unsatisfied"),

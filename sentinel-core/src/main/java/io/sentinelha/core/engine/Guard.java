@@ -1,5 +1,7 @@
 package io.sentinelha.core.engine;
 
+import io.sentinelha.quorum.standby.WriteStop;
+
 /**
  * The server settings that limit write loss in a partition: the master refuses writes while too few
  * replicas have acknowledged recently. Supervisors enforce them on the master and set them on a
@@ -52,6 +54,29 @@ public record Guard(int minReplicas, int maxLagSeconds, int syncReplicas, boolea
 
   public Guard withSyncReads(boolean value) {
     return new Guard(minReplicas, maxLagSeconds, syncReplicas, value);
+  }
+
+  /** See {@link WriteStop}. */
+  public boolean isStopped() {
+    return asStop().isStopped();
+  }
+
+  public Guard stopped() {
+    return with(asStop().stopped());
+  }
+
+  public Guard resumed() {
+    return with(asStop().resumed());
+  }
+
+  private WriteStop asStop() {
+    return new WriteStop(minReplicas, maxLagSeconds);
+  }
+
+  private Guard with(WriteStop stop) {
+    return stop.maxLagSeconds() == 0
+        ? OFF
+        : new Guard(stop.minReplicas(), stop.maxLagSeconds(), syncReplicas, syncReads);
   }
 
   /** Whether a server with these settings satisfies this guard, as far as it supports it. */

@@ -1,5 +1,6 @@
 package io.sentinelha.core.engine;
 
+import io.sentinelha.quorum.standby.RoleRecord;
 import io.sentinelha.quorum.view.Member;
 import io.sentinelha.quorum.view.Term;
 import io.sentinelha.quorum.view.View;
@@ -31,7 +32,8 @@ public sealed interface LinkRequest
         LinkRequest.Lead,
         LinkRequest.AddMember,
         LinkRequest.RemoveMember,
-        LinkRequest.SendRemovals {
+        LinkRequest.SendRemovals,
+        LinkRequest.TellRole {
 
   record Ping() implements LinkRequest {}
 
@@ -155,4 +157,7 @@ public sealed interface LinkRequest
   /** Send a peer all known removals. Answered by {@code RemovalsAnswered}. */
   record SendRemovals(long masterId, String name, long revision, List<Removal> removals)
       implements LinkRequest {}
+
+  /** Exchange role records with a peer. Answered by {@code RoleAnswered}. */
+  record TellRole(long masterId, String name, RoleRecord record) implements LinkRequest {}
 }

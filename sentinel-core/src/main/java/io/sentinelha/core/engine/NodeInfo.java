@@ -93,6 +93,41 @@ public record NodeInfo(
     return parser.finish(text);
   }
 
+  /** The same reply from a master, which has no replication link. */
+  public NodeInfo asMaster() {
+    return new NodeInfo(
+        runId,
+        zone,
+        Optional.of(Role.PRIMARY),
+        replicas,
+        0,
+        Optional.empty(),
+        Optional.empty(),
+        priority,
+        replicaOffset,
+        announced,
+        false,
+        history,
+        goodReplicas,
+        text,
+        isIncomplete,
+        false,
+        isLoading,
+        false,
+        isInCluster,
+        keys,
+        isOurKind,
+        abstains,
+        fencedIn,
+        isLongUp,
+        report,
+        changes,
+        isFailingOver,
+        keyStats,
+        synchronizing,
+        rememberedViews);
+  }
+
   private static final class Parser {
     private final List<Endpoint> replicas = new ArrayList<>();
     private final List<Endpoint> synchronizing = new ArrayList<>();

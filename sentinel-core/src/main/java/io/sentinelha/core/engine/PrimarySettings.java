@@ -31,6 +31,7 @@ import java.util.OptionalLong;
  * @param postponesOnWrites whether a failover is postponed while replicas receive client writes
  * @param maxFailoverDelay as configured; see {@link #maxFailoverDelayMillis}
  * @param acceptedDifferences what may differ between the data nodes without a finding
+ * @param standbyLink where the head of a standby replicates from
  */
 public record PrimarySettings(
     int quorum,
@@ -52,8 +53,8 @@ public record PrimarySettings(
     ZoneSettings zones,
     boolean postponesOnWrites,
     OptionalLong maxFailoverDelay,
-    AcceptedDifferences acceptedDifferences) {
-
+    AcceptedDifferences acceptedDifferences,
+    Optional<Endpoint> standbyLink) {
   public static final long DEFAULT_DOWN_AFTER_MILLIS = 30_000;
   public static final long DEFAULT_FAILOVER_TIMEOUT_MILLIS = 180_000;
   public static final int DEFAULT_PARALLEL_SYNCS = 1;
@@ -122,7 +123,8 @@ public record PrimarySettings(
         zones,
         postponesOnWrites,
         maxFailoverDelay,
-        AcceptedDifferences.NONE);
+        AcceptedDifferences.NONE,
+        Optional.empty());
   }
 
   /** The constructor of release 1.0.0: later settings have their defaults. */
@@ -335,6 +337,10 @@ public record PrimarySettings(
     return copy(c -> c.acceptedDifferences = value);
   }
 
+  public PrimarySettings withStandbyLink(Optional<Endpoint> value) {
+    return copy(c -> c.standbyLink = value);
+  }
+
   public PrimarySettings withGuard(Guard value) {
     return copy(c -> c.guard = value);
   }
@@ -377,6 +383,7 @@ public record PrimarySettings(
     private boolean postponesOnWrites;
     private OptionalLong maxFailoverDelay;
     private AcceptedDifferences acceptedDifferences;
+    private Optional<Endpoint> standbyLink;
 
     private Draft(PrimarySettings from) {
       quorum = from.quorum;
@@ -399,6 +406,7 @@ public record PrimarySettings(
       postponesOnWrites = from.postponesOnWrites;
       maxFailoverDelay = from.maxFailoverDelay;
       acceptedDifferences = from.acceptedDifferences;
+      standbyLink = from.standbyLink;
     }
 
     private PrimarySettings freeze() {
@@ -422,7 +430,8 @@ public record PrimarySettings(
           zones,
           postponesOnWrites,
           maxFailoverDelay,
-          acceptedDifferences);
+          acceptedDifferences,
+          standbyLink);
     }
   }
 }

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /** Parses and applies the options of {@code SENTINEL SET}, one at a time. */
@@ -109,6 +110,7 @@ public final class SettingOptions {
       case "zone-policy", "node-zones", "failback-node", "failback-zone", "failback-after" ->
           s.withZones(zones(s.zones(), option, value));
       case AcceptedDifferences.OPTION -> s.withAcceptedDifferences(accepted(value));
+      case "standby-link" -> s.withStandbyLink(link(option, value));
       case "notification-script" -> s.withNotificationScript(value);
       case "client-reconfig-script" -> s.withReconfigScript(value);
       default -> throw unknown(name);
@@ -119,6 +121,33 @@ public final class SettingOptions {
       throws BadOption {
     try {
       return zones.with(option, value);
+    } catch (IllegalArgumentException e) {
+      throw new BadOption(invalid(option, value).text() + ": " + e.getMessage());
+    }
+  }
+
+  /**
+   * Parses the value of {@code standby-link}; an empty one means none.
+   *
+   * @throws IllegalArgumentException if it is not an address
+   */
+  public static Optional<Endpoint> link(String value) {
+    if (value.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Endpoint.parse(value)
+            .filter(Endpoint::isReachable)
+            .flatMap(at -> HostName.canonical(at.host()).map(host -> new Endpoint(host, at.port())))
+            .orElseThrow(
+                () ->
+                    new IllegalArgumentException(
+                        "must be HOST:PORT, the standby-port of the proxies")));
+  }
+
+  private static Optional<Endpoint> link(String option, String value) throws BadOption {
+    try {
+      return link(value);
     } catch (IllegalArgumentException e) {
       throw new BadOption(invalid(option, value).text() + ": " + e.getMessage());
     }

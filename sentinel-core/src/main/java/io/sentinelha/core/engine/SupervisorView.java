@@ -103,7 +103,56 @@ public record SupervisorView(
       List<IgnoredHello> ignoredHellos,
       ProxyState proxies,
       Map<Endpoint, LeftAlone> leftAlone,
-      Optional<View> rememberedView) {
+      Optional<View> rememberedView,
+      StandbyView standby) {
+
+    /** The constructor of release 1.2.0. */
+    public PrimaryView(
+        String name,
+        Endpoint address,
+        NodeView node,
+        Epoch configEpoch,
+        PrimarySettings settings,
+        long objectivelyDownSince,
+        String failover,
+        boolean forced,
+        boolean guardUnsatisfied,
+        int promotable,
+        List<NodeView> replicas,
+        List<PeerView> peers,
+        Optional<Restraint> restraint,
+        Optional<Account.Loss> lastLoss,
+        List<Account.Moment> outage,
+        Map<Endpoint, Eligibility> eligibility,
+        Map<Endpoint, String> zones,
+        List<IgnoredHello> ignoredHellos,
+        ProxyState proxies,
+        Map<Endpoint, LeftAlone> leftAlone,
+        Optional<View> rememberedView) {
+      this(
+          name,
+          address,
+          node,
+          configEpoch,
+          settings,
+          objectivelyDownSince,
+          failover,
+          forced,
+          guardUnsatisfied,
+          promotable,
+          replicas,
+          peers,
+          restraint,
+          lastLoss,
+          outage,
+          eligibility,
+          zones,
+          ignoredHellos,
+          proxies,
+          leftAlone,
+          rememberedView,
+          StandbyView.NONE);
+    }
 
     /** The constructor of release 1.1.0. */
     public PrimaryView(
@@ -256,7 +305,8 @@ public record SupervisorView(
           ignoredHellos,
           proxies,
           leftAlone,
-          rememberedView);
+          rememberedView,
+          standby);
     }
 
     /** The master's node, and then its replicas. */

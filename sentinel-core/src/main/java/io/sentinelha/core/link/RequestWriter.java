@@ -9,6 +9,7 @@ import io.sentinelha.core.engine.HelloMessage;
 import io.sentinelha.core.engine.LinkId;
 import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.NodeInfo;
+import io.sentinelha.core.engine.RoleAnswer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -94,6 +95,8 @@ final class RequestWriter {
           error -> new Event.MemberRemoved(link, attempt, error));
     } else if (request instanceof LinkRequest.SendRemovals tell) {
       sendRemovals(sentinel(effect), tell);
+    } else if (request instanceof LinkRequest.TellRole tell) {
+      tellRole(sentinel(effect), tell);
     } else if (request instanceof LinkRequest.AddMember add) {
       protocol(0, "ADD", add.member());
     } else {
@@ -320,6 +323,23 @@ final class RequestWriter {
         e ->
             new Event.RemovalsAnswered(
                 link, attempt, tell.masterId(), tell.revision(), e.isEmpty()));
+  }
+
+  private void tellRole(String sentinel, LinkRequest.TellRole tell) {
+    to.text(
+        answer ->
+            sink.accept(
+                new Event.RoleAnswered(
+                    link,
+                    attempt,
+                    tell.masterId(),
+                    answer.value().flatMap(RoleAnswer::parse),
+                    answer.error().isPresent())),
+        sentinel,
+        "STANDBY",
+        "RECORD",
+        tell.name(),
+        tell.record().toString());
   }
 
   /** Servers before version 5 know only the old names; they refuse the new ones harmlessly. */

@@ -127,7 +127,8 @@ public record StateDelta(Epoch currentEpoch, List<Master> masters) {
         base.peers(),
         base.pause(),
         base.removals(),
-        base.view());
+        base.view(),
+        base.role());
   }
 
   /** Masters that the base lacks are ignored. */

@@ -11,6 +11,7 @@ import io.sentinelha.core.engine.LinkId;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.Restraint;
+import io.sentinelha.core.engine.SavedRole;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PeerView;
@@ -19,6 +20,7 @@ import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.engine.ZoneSettings.NodeZone;
 import io.sentinelha.core.engine.machine.SupervisorEngine;
 import io.sentinelha.quorum.Epoch;
+import io.sentinelha.quorum.standby.RoleRecord;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -175,7 +177,16 @@ final class DryRun {
                 master.replicas().stream().map(NodeView::address).toList(),
                 master.peers().stream()
                     .map(p -> new DurableState.Peer(p.runId(), p.address()))
-                    .toList())));
+                    .toList(),
+                Optional.empty(),
+                List.of(),
+                Optional.empty(),
+                new SavedRole(settled(master.standby().record()), List.of()))));
+  }
+
+  /** The simulated peers keep no record, so they could not finish a change of the role. */
+  private static RoleRecord settled(RoleRecord role) {
+    return RoleRecord.NONE.choose(role.chosen());
   }
 
   private static PrimarySettings withKnownZones(PrimaryView master) {

@@ -35,6 +35,11 @@ record SimulatedPeer(boolean isAlive, boolean abstains, boolean isInTilt)
           new Event.FailoversPaused(
               send.link(), send.attempt(), pause.masterId(), pause.stamp(), true));
     }
+    if (send.request() instanceof LinkRequest.TellRole tell) {
+      return Optional.of(
+          new Event.RoleAnswered(
+              send.link(), send.attempt(), tell.masterId(), Optional.empty(), true));
+    }
     if (send.request() instanceof LinkRequest.IsDown question) {
       return Optional.of(
           new Event.IsDownAnswered(

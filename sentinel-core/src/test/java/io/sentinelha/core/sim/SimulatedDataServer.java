@@ -254,6 +254,10 @@ public final class SimulatedDataServer extends SimulatedHost {
     FOREIGN
   }
 
+  long uptimeMillis() {
+    return world.scheduler.now() - startedAt;
+  }
+
   /** Whether it has ever restarted. */
   public boolean wasRestarted() {
     return wasRestarted;

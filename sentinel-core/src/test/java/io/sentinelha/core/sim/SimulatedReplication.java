@@ -58,6 +58,9 @@ final class SimulatedReplication {
   private boolean everUp;
   private boolean refusesMaster;
 
+  /** The server to which a standby's link has connected it. */
+  private Optional<SimulatedDataServer> behindLink = Optional.empty();
+
   /** The last view that the current link has announced. */
   private Optional<View> stored = Optional.empty();
 
@@ -85,6 +88,36 @@ final class SimulatedReplication {
 
   boolean isUp() {
     return state == State.UP;
+  }
+
+  /** Whether it is connected, or connecting, to this server through the link. */
+  boolean isFedBy(SimulatedDataServer server) {
+    return state != State.DOWN && link().isPresent() && behindLink.equals(Optional.of(server));
+  }
+
+  private Optional<SimulatedLink> link() {
+    return me.follows()
+        .flatMap(world()::host)
+        .filter(SimulatedLink.class::isInstance)
+        .map(SimulatedLink.class::cast);
+  }
+
+  private Optional<SimulatedDataServer> source() {
+    return link().isPresent() ? behindLink : me.follows().flatMap(world()::server);
+  }
+
+  /** The link has closed its connection for this node. */
+  void forgetLinked(SimulatedDataServer node) {
+    followers.remove(node);
+  }
+
+  /**
+   * Redis disconnects its own replicas when its history changes. Only a standby depends on that.
+   */
+  private void disconnectChain() {
+    if (world().hasLink()) {
+      disconnectFollowers();
+    }
   }
 
   /** Whether its master is outside the lossless group, as after losing its disk. */
@@ -265,6 +298,7 @@ final class SimulatedReplication {
   private void adoptStreamOf(Dataset source) {
     if (!source.stream().equals(me.data().stream())) {
       me.participant.changeHistory(() -> me.data().adoptStreamOf(source));
+      disconnectChain();
     }
   }
 
@@ -322,7 +356,7 @@ final class SimulatedReplication {
       connect();
     } else if (state == State.UP) {
       acknowledge();
-      me.follows().flatMap(world()::server).ifPresent(this::confirmTo);
+      source().ifPresent(this::confirmTo);
     }
   }
 
@@ -332,8 +366,8 @@ final class SimulatedReplication {
     if (!me.isRunning() || me.isMaster() || isSilent || state != State.DOWN) {
       return;
     }
-    Endpoint to = me.follows().orElseThrow();
-    SimulatedDataServer source = world().server(to).orElse(me);
+    behindLink = link().flatMap(proxy -> proxy.admit(me));
+    SimulatedDataServer source = source().orElse(me);
     if (source == me || isCutFrom(source)) {
       return;
     }
@@ -378,6 +412,11 @@ final class SimulatedReplication {
         replica.syncFault == SyncFault.NONE
             && !replica.isFlushed()
             && me.data().continues(replica.data(), world().backlog());
+    if (!partial
+        && its.link().filter(proxy -> !proxy.admitsSnapshot(replica, me.data())).isPresent()) {
+      world().scheduler.in(world().network.latency(), () -> its.closedByMaster(number));
+      return;
+    }
     Follower follower = new Follower(number, now());
     follower.isAdmitted =
         me.isLeading() && replica.isSynchronous() && !replica.participant.isOldRelease;
@@ -438,6 +477,7 @@ final class SimulatedReplication {
             down();
           } else if (me.syncFault == SyncFault.NONE) {
             me.replace(copy);
+            disconnectChain();
             up(source);
           }
         });
@@ -456,7 +496,7 @@ final class SimulatedReplication {
   }
 
   private void acknowledge() {
-    SimulatedDataServer source = me.follows().flatMap(world()::server).orElse(me);
+    SimulatedDataServer source = source().orElse(me);
     if (source == me || world().network.isCut(me, source)) {
       return;
     }
@@ -527,7 +567,7 @@ final class SimulatedReplication {
       hasNews = true;
     }
     if (hasNews) {
-      me.follows().flatMap(world()::server).ifPresent(this::confirmTo);
+      source().ifPresent(this::confirmTo);
     }
   }
 
@@ -543,7 +583,10 @@ final class SimulatedReplication {
 
   List<Endpoint> attached() {
     List<Endpoint> all = new ArrayList<>(followers.size());
-    followers.keySet().forEach(replica -> all.add(replica.address));
+    // The link announces no port, so supervisors ignore it.
+    followers.keySet().stream()
+        .filter(r -> r.group.equals(me.group) || !world().hasLink())
+        .forEach(replica -> all.add(replica.address));
     return all;
   }
 

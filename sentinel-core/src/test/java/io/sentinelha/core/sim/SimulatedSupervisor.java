@@ -10,6 +10,7 @@ import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.LinkId;
 import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.NodeInfo;
+import io.sentinelha.core.engine.RoleAnswer;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.engine.machine.SupervisorEngine;
@@ -452,6 +453,19 @@ public final class SimulatedSupervisor extends SimulatedSentinel {
                       tell.masterId(),
                       tell.revision(),
                       reply == EngineReply.OK)));
+    } else if (request instanceof LinkRequest.TellRole tell) {
+      ask(
+          id -> new Event.RoleTold(id, tell.name(), tell.record()),
+          reply ->
+              from.toClient(
+                  new Event.RoleAnswered(
+                      from.link(),
+                      attempt,
+                      tell.masterId(),
+                      reply instanceof EngineReply.OkWithMessage told
+                          ? RoleAnswer.parse(told.text())
+                          : Optional.empty(),
+                      reply instanceof EngineReply.Refused)));
     } else if (request instanceof LinkRequest.PauseFailovers pause) {
       ask(
           id ->

@@ -51,6 +51,9 @@ public interface SimulationObserver {
   /** A replica has become a master, through a supervisor or by hand. */
   default void promoted(SimulatedDataServer node) {}
 
+  /** A standby's link has chosen this server of the source. */
+  default void linked(SimulatedDataServer server) {}
+
   /** A server has accepted a write. */
   default void accepted(int write, SimulatedDataServer by) {}
 

@@ -44,6 +44,7 @@ public final class SimulationRun {
   private final List<String> groups = new ArrayList<>();
   private final List<SimulationObserver> observers = new ArrayList<>();
   private int lastWrite;
+  private boolean hasLink;
   private int diskSpread = 5;
   private long replicationTimeout = 6_000;
   private int syncSpread = 300;
@@ -100,6 +101,11 @@ public final class SimulationRun {
     } else if (host instanceof SimulatedClient client) {
       clients.add(client);
     }
+    hasLink |= host instanceof SimulatedLink;
+  }
+
+  boolean hasLink() {
+    return hasLink;
   }
 
   /** Gives a host another address. */

@@ -86,7 +86,7 @@ public record Assessor(EngineContext ctx, MonitoredMaster master) {
         ctx.now,
         occasion(master.activeFailover().filter(Failover.Active::forced).isPresent()),
         current,
-        master.writeRefusal.excusedMillis(master.settings(), ctx.now),
+        excusedMillis(),
         replicas,
         master.settings(),
         ctx.tuning.of(TunablePeriod.PING_PERIOD),
@@ -98,6 +98,13 @@ public record Assessor(EngineContext ctx, MonitoredMaster master) {
         byRank,
         byRank ? ServerViews.eligibleIds(master) : Set.of(),
         ReplicaSummary.of(replicas, groupData, byRank));
+  }
+
+  /** While a standby's source is down, so are all replication links of the standby. */
+  private long excusedMillis() {
+    return master.role.isStandby()
+        ? Long.MAX_VALUE / 2
+        : master.writeRefusal.excusedMillis(master.settings(), ctx.now);
   }
 
   /** The data that a successor should have. Replicas with other data rank lower. */

@@ -65,6 +65,7 @@ public record IsolatedMaster(EngineContext ctx, MonitoredMaster master) {
    */
   private boolean refusesWrites() {
     return master.writeRefusal.isActive()
+        && !master.role.isStandby()
         && master.settings().enforcedGuard().isOn()
         && master.node().role.reported == Role.PRIMARY
         && (!Fencing.changesViews(master)

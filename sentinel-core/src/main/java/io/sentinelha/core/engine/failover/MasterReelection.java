@@ -6,16 +6,21 @@ import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.FailoverReason;
 import io.sentinelha.core.engine.model.MonitoredMaster;
+import java.util.Optional;
 
 /** Re-elects the current master: an election that confirms the same address in a newer epoch. */
 record MasterReelection(EngineContext ctx, MonitoredMaster master) {
 
   void start() {
+    start(Optional.empty());
+  }
+
+  void start(Optional<FailoverReason.RoleRequest> role) {
     master.events.publish(EventName.AFFIRM_MASTER);
     new Candidacy(ctx, master)
         .start(
             new FailoverReason.Reelection(
-                ctx.now + Timings.UNATTENDED_SWITCH, Timings.UNATTENDED_SWITCH));
+                ctx.now + Timings.UNATTENDED_SWITCH, Timings.UNATTENDED_SWITCH, role));
   }
 
   /** The attempt ends with a new configuration that names the same master. */

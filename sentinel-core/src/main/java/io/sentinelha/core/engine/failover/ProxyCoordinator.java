@@ -1,11 +1,13 @@
 package io.sentinelha.core.engine.failover;
 
+import io.sentinelha.core.engine.EngineReply;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.ProxyState;
 import io.sentinelha.core.engine.ProxyState.Registration;
 import io.sentinelha.core.engine.ProxyState.Status;
 import io.sentinelha.core.engine.context.EngineContext;
+import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.FailoverReason;
 import io.sentinelha.core.engine.model.MonitoredMaster;
@@ -67,6 +69,14 @@ public record ProxyCoordinator(EngineContext ctx, MonitoredMaster master) {
       announce(EventName.PROXY_LEFT, gone.status());
       master.scheduleEvaluation();
     }
+  }
+
+  /** An operator holds the clients, while a standby takes over from the source. */
+  public void hold(Event.HoldProxies command) {
+    master.heldUntil = ctx.now + command.millis();
+    boolean isDrained = command.millis() > 0 && areDrained();
+    ctx.answer(command.requestId(), new EngineReply.Count(isDrained ? 1 : 0));
+    master.scheduleEvaluation();
   }
 
   /** Whether the master may be paused. The first call asks the proxies to hold. */
@@ -156,7 +166,7 @@ public record ProxyCoordinator(EngineContext ctx, MonitoredMaster master) {
     }
     if (master.configEpoch.value() != hold.fromEpoch()) {
       move(hold);
-    } else if (master.isIdle()) {
+    } else if (master.isIdle() && ctx.isDue(master.heldUntil)) {
       release(hold);
     }
   }
@@ -182,6 +192,7 @@ public record ProxyCoordinator(EngineContext ctx, MonitoredMaster master) {
 
   private void release(ProxyHold hold) {
     master.proxyHold = Optional.empty();
+    master.heldUntil = EngineTime.NEVER;
     master.viewChanged();
     String duration = " ms " + (ctx.now + 1 - hold.id());
     master.events.publish(EventName.PROXY_RELEASE, duration);

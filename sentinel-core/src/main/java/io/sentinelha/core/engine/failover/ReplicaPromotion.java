@@ -190,12 +190,13 @@ public record ReplicaPromotion(EngineContext ctx, MonitoredMaster master) {
     return ctx.isDue(since + most + 1);
   }
 
-  private static boolean hasTakenOver(AwaitingPromotion awaiting) {
+  private boolean hasTakenOver(AwaitingPromotion awaiting) {
     DataNode promoted = awaiting.chosen();
     Optional<Term> led = promoted.info().report().filter(Report::leading).map(Report::promised);
     return awaiting.lead().isPresent()
         ? led.equals(awaiting.lead().map(lead -> lead.view().term()))
         : promoted.role.reported == Role.PRIMARY
+            && master.isInRole(promoted)
             && !promoted.isInfoPending()
             && promoted.info().receivedAt() >= awaiting.since();
   }
@@ -206,7 +207,8 @@ public record ReplicaPromotion(EngineContext ctx, MonitoredMaster master) {
     ctx.wakeAt(ctx.now); // The rules that have already run depend on the outcome.
     if (promoted == master.node()) {
       new MasterReelection(ctx, master).won(awaiting);
-      for (DataNode replica : master.replicas()) {
+      for (DataNode replica :
+          Fencing.changesViews(master) ? master.replicas() : List.<DataNode>of()) {
         if (replica.info().fencedIn() == awaiting.epoch().value() && !replica.followsMaster()) {
           new RoleCommands(ctx, master).replicaOf(replica, promoted);
         } else {

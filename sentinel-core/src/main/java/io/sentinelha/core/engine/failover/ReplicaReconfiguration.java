@@ -214,8 +214,9 @@ public record ReplicaReconfiguration(EngineContext ctx, MonitoredMaster master) 
       master.events.publish(EventName.SLAVE_RECONF_INPROG, replica);
       master.observer.noteNode(What.REPLICA_FOLLOWS, replica);
     }
+    // A standby's replicas cannot connect while its source is down.
     if (replica.task.reconfiguration == Reconfiguration.IN_PROGRESS
-        && replica.info().replicationUp()) {
+        && (replica.info().replicationUp() || master.role.isStandby())) {
       replica.task.reconfiguration = Reconfiguration.DONE;
       master.events.publish(EventName.SLAVE_RECONF_DONE, replica);
       master.observer.noteNode(What.REPLICA_LINKED, replica);

@@ -1,10 +1,10 @@
 package io.sentinelha.core.engine.failover;
 
+import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.Guard;
 import io.sentinelha.core.engine.LeftAlone;
 import io.sentinelha.core.engine.LinkRequest;
-import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.model.DataNode;
@@ -119,9 +119,16 @@ public record RoleCommands(EngineContext ctx, MonitoredMaster master) {
     return Math.max(master.configEpoch.value(), ServerViews.promised(target).epoch());
   }
 
-  /** Sends the promotion command, followed by INFO to confirm it. */
+  /**
+   * Sends the promotion command, followed by INFO to confirm it. In a standby, that attaches the
+   * node to the link; without a link, nothing is promoted.
+   */
   void promote(DataNode chosen, boolean withoutTransaction) {
-    PrimarySettings settings = master.settings();
+    Optional<Endpoint> link =
+        master.role.isStandby() ? master.settings().standbyLink() : Optional.empty();
+    if (master.role.isStandby() && link.isEmpty()) {
+      return;
+    }
     Optional<LinkRequest.Lead> lead =
         master.failover() instanceof AwaitingPromotion a ? a.lead() : Optional.empty();
     // A master that only starts a new term keeps its clients.
@@ -130,11 +137,7 @@ public record RoleCommands(EngineContext ctx, MonitoredMaster master) {
       master.observer.promotionSent(chosen);
       chosen.send(
           new LinkRequest.ChangeRole(
-              Optional.empty(),
-              settings.enforcedGuard(),
-              withoutTransaction,
-              epoch,
-              abortsFailover(chosen)));
+              link, master.guardFor(chosen), withoutTransaction, epoch, abortsFailover(chosen)));
     }
     lead.ifPresent(request -> chosen.send(request));
     chosen.requestInfo();

@@ -18,8 +18,13 @@ record SelectionStage(EngineContext ctx, MonitoredMaster master) {
   }
 
   void run(Selecting stage) {
+    if (!new RoleAgreement(ctx, master).isReached(stage)) {
+      return;
+    }
     if (stage.isReelection()) {
-      strategy().keep(stage);
+      if (!new RoleChange(ctx, master).apply(stage)) {
+        strategy().keep(stage);
+      }
     } else if (stage.switchover().isPresent()) {
       switchOver(stage);
     } else if (stage.forced() || master.isObjectivelyDown()) {

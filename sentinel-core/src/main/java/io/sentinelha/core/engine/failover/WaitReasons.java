@@ -18,7 +18,8 @@ record WaitReasons(EngineContext ctx, MonitoredMaster master) {
 
   /** Computes {@link Assessment#reasonToWait}, which does not depend on the deadline. */
   Optional<WaitReason> reason(SelectionContext selection, boolean hasLostData) {
-    if (!master.isDown()) {
+    // A standby's head has no writes of its own, so nothing is gained by waiting for it.
+    if (!master.isDown() || master.role.isStandby()) {
       return Optional.empty();
     }
 

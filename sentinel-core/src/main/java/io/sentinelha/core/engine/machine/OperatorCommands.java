@@ -21,8 +21,11 @@ import io.sentinelha.core.engine.failover.FailoverAbort;
 import io.sentinelha.core.engine.failover.FailoverPauses;
 import io.sentinelha.core.engine.failover.ForcedFailover;
 import io.sentinelha.core.engine.failover.LeaderElection;
+import io.sentinelha.core.engine.failover.ProxyCoordinator;
 import io.sentinelha.core.engine.failover.RemovalHandler;
 import io.sentinelha.core.engine.failover.RemovalTracker;
+import io.sentinelha.core.engine.failover.RoleChange;
+import io.sentinelha.core.engine.failover.RoleRecords;
 import io.sentinelha.core.engine.failover.Switchover;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MasterRegistry;
@@ -67,6 +70,12 @@ record OperatorCommands(EngineContext ctx, MasterRegistry registry) {
       find(e.requestId(), e.name()).ifPresent(m -> new RemovalHandler(ctx, m).execute(e));
     } else if (event instanceof Event.RemovalsTold e) {
       find(e.requestId(), e.name()).ifPresent(m -> new RemovalTracker(ctx, m).merge(e));
+    } else if (event instanceof Event.ChangeGroupRole e) {
+      findIdle(e.requestId(), e.name()).ifPresent(m -> new RoleChange(ctx, m).begin(e));
+    } else if (event instanceof Event.RoleTold e) {
+      find(e.requestId(), e.name()).ifPresent(m -> new RoleRecords(ctx, m).told(e));
+    } else if (event instanceof Event.HoldProxies e) {
+      findIdle(e.requestId(), e.name()).ifPresent(m -> new ProxyCoordinator(ctx, m).hold(e));
     } else if (event instanceof Event.FlushConfig e) {
       ctx.answerWhenSaved(e.requestId());
     } else if (event instanceof Event.ChangeIdentity e) {
@@ -157,6 +166,13 @@ record OperatorCommands(EngineContext ctx, MasterRegistry registry) {
       for (int i = 0; i < command.options().size(); ) {
         PrimarySettings before = master.settings();
         SettingOptions.Applied applied = SettingOptions.apply(before, command.options(), i);
+        if (master.role.isStandby()
+            && (applied.settings().isLossless() || applied.settings().standbyLink().isEmpty())) {
+          ctx.refuse(
+              command.requestId(),
+              "ERR This group is a standby, which needs standby-link and cannot be lossless. Promote it first: see 'sentinel standby --help'");
+          return;
+        }
         master.configure(applied.settings());
         master.scheduleSave();
         // Credentials and command names are fixed when a connection opens.

@@ -4,6 +4,7 @@ import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.failover.GroupMemory;
+import io.sentinelha.core.engine.failover.RoleRecords;
 import io.sentinelha.core.engine.failover.VoteHandler;
 import io.sentinelha.core.engine.model.MasterRegistry;
 import io.sentinelha.core.engine.model.MonitoredMaster;
@@ -66,6 +67,8 @@ record PeerEvents(EngineContext ctx, MasterRegistry registry, PeerSupervisor pee
       master.wakeBy(state.hello.answered(ctx, PollIntervals.helloToPeer(ctx, peer.references())));
     } else if (event instanceof Event.IsDownAnswered e) {
       new VoteHandler(ctx, registry).answered(master, state, e);
+    } else if (event instanceof Event.RoleAnswered e) {
+      new RoleRecords(ctx, master).answered(state, e);
     } else if (event instanceof Event.IsDownFailed) {
       state.queryEnded();
     } else if (event instanceof Event.FailoversPaused e && e.accepted()) {

@@ -16,6 +16,7 @@ import io.sentinelha.core.engine.failover.RedisFences;
 import io.sentinelha.core.engine.failover.RemovalHandler;
 import io.sentinelha.core.engine.failover.RemovalTracker;
 import io.sentinelha.core.engine.failover.ReplicatedWrites;
+import io.sentinelha.core.engine.failover.RoleChange;
 import io.sentinelha.core.engine.failover.RoleReconciler;
 import io.sentinelha.core.engine.failover.Switchover;
 import io.sentinelha.core.engine.failover.SwitchoverRecovery;
@@ -56,6 +57,7 @@ record RuleRunner(EngineContext ctx, MasterRegistry registry) {
       new LosslessMaintenance(ctx, master).run();
       new RedisFences(ctx, master).run();
       new Failback(ctx, master).run();
+      new RoleChange(ctx, master).run();
       new ElectionTrigger(ctx, master).run();
       new LeaderElection(ctx, master).run();
       new FailoverStages(ctx, master).run();

@@ -14,6 +14,7 @@ import io.sentinelha.core.engine.failover.VoteHandler;
 import io.sentinelha.core.engine.model.MasterRegistry;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.watch.HelloHandler;
+import io.sentinelha.core.engine.watch.LinkWatch;
 import io.sentinelha.quorum.Epoch;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -128,6 +129,8 @@ public final class SupervisorEngine {
       registry.master(e.name()).ifPresent(master -> new ProxyCoordinator(ctx, master).reported(e));
     } else if (event instanceof Event.ProxyLeft e) {
       registry.master(e.name()).ifPresent(master -> new ProxyCoordinator(ctx, master).left(e.id()));
+    } else if (event instanceof Event.LinkReported e) {
+      registry.master(e.name()).ifPresent(master -> new LinkWatch(ctx, master).reported(e));
     } else if (event instanceof Event.Saved e) {
       new SaveResultHandler(ctx, registry).done(e);
     } else if (event instanceof Event.SaveFailed e) {

@@ -4,6 +4,7 @@ import io.sentinelha.core.engine.Eligibility;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.IgnoredHello;
 import io.sentinelha.core.engine.LeftAlone;
+import io.sentinelha.core.engine.StandbyView;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PeerView;
@@ -21,8 +22,10 @@ import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.NodeSnapshot;
 import io.sentinelha.core.engine.model.NodeTask.Reconfiguration;
 import io.sentinelha.core.engine.model.PeerState;
+import io.sentinelha.core.engine.model.RoleState;
 import io.sentinelha.core.engine.model.SelectionContext;
 import io.sentinelha.core.engine.model.ZoneLookup;
+import io.sentinelha.quorum.standby.RoleRecord;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Locale;
@@ -86,7 +89,23 @@ record SupervisorViewBuilder(EngineContext ctx, MasterRegistry registry) {
         master.ignoredHellos.values().stream().filter(IgnoredHello::isLogged).toList(),
         new ProxyCoordinator(ctx, master).stateOf(),
         leftAlone(master),
-        master.rememberedView);
+        master.rememberedView,
+        standby(master));
+  }
+
+  private StandbyView standby(MonitoredMaster master) {
+    RoleState role = master.role;
+    RoleRecord saved =
+        ctx.durability.savedMaster(master.name).map(p -> p.role().record()).orElse(RoleRecord.NONE);
+    return new StandbyView(
+        saved,
+        master.roleVersion(saved),
+        role.received,
+        master.current().feed,
+        role.links.values().stream()
+            .filter(link -> master.proxies.containsKey(link.proxyId()))
+            .toList(),
+        role.completeAt);
   }
 
   private Map<Endpoint, LeftAlone> leftAlone(MonitoredMaster master) {

@@ -8,6 +8,7 @@ import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.NodeData;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.Role;
+import io.sentinelha.core.engine.StandbyView;
 import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
@@ -42,6 +43,9 @@ public final class DataNode {
 
   /** Other addresses of this process, by which replicas and peers may know it. */
   final Set<Endpoint> aliases = new LinkedHashSet<>();
+
+  /** Present while the node replicates from the link. It then counts as a master. */
+  public Optional<StandbyView.Feed> feed = Optional.empty();
 
   private LastInfo info = LastInfo.NONE;
 

@@ -1,6 +1,7 @@
 package io.sentinelha.core.engine.model;
 
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.quorum.standby.GroupRole;
 import java.util.Optional;
 
 /** Why this supervisor runs a failover. */
@@ -68,5 +69,12 @@ public sealed interface FailoverReason
   }
 
   /** The master is to be confirmed in a newer epoch, which supersedes an unfinished failover. */
-  record Reelection(long until, long millis) implements Planned {}
+  record Reelection(long until, long millis, Optional<RoleRequest> role) implements Planned {}
+
+  /**
+   * An operator changes the group's role.
+   *
+   * @param version the change is dropped unless the group still has this one
+   */
+  record RoleRequest(GroupRole.Kind kind, long version) {}
 }

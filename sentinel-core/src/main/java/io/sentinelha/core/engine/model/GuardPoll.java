@@ -1,5 +1,6 @@
 package io.sentinelha.core.engine.model;
 
+import io.sentinelha.core.engine.Guard;
 import io.sentinelha.core.engine.context.EngineTime;
 
 /** When a node's min-replicas settings were last read and last corrected. */
@@ -7,4 +8,11 @@ public final class GuardPoll {
   public long readAt = EngineTime.NEVER;
   public long fixedAt = EngineTime.NEVER;
   public boolean inFlight;
+
+  /** What the node last reported. */
+  public Guard found = Guard.OFF;
+
+  public void readAgain() {
+    readAt = EngineTime.NEVER;
+  }
 }

@@ -5,6 +5,7 @@ import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Electorate;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.EventName;
+import io.sentinelha.core.engine.Guard;
 import io.sentinelha.core.engine.IgnoredHello;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.ProxyState;
@@ -16,6 +17,8 @@ import io.sentinelha.core.engine.context.TimerQueue.Schedulable;
 import io.sentinelha.quorum.Ballot;
 import io.sentinelha.quorum.Epoch;
 import io.sentinelha.quorum.Votes;
+import io.sentinelha.quorum.standby.GroupRole;
+import io.sentinelha.quorum.standby.RoleRecord;
 import io.sentinelha.quorum.view.Report;
 import io.sentinelha.quorum.view.View;
 import java.util.ArrayList;
@@ -84,6 +87,10 @@ public final class MonitoredMaster extends Schedulable {
 
   public Optional<ProxyHold> proxyHold = Optional.empty();
 
+  /** An operator's hold of the proxies lasts until then. */
+  public long heldUntil = EngineTime.NEVER;
+
+  public final RoleState role;
   public final RemovalLog removals;
 
   /** Its lossless group's replica sets, as the servers or the peers last reported them. */
@@ -134,6 +141,7 @@ public final class MonitoredMaster extends Schedulable {
     this.name = from.name();
     this.removals = new RemovalLog(from.removals());
     this.rememberedView = from.view();
+    this.role = new RoleState(from.role());
     this.group = new GroupHandle(id, from);
     this.configEpoch = from.configEpoch();
     this.votes = Votes.afterRestart(from.leaderEpoch());
@@ -416,8 +424,39 @@ public final class MonitoredMaster extends Schedulable {
   /** Whether even a forced failover needs a majority. */
   public boolean needsVotesWhenForced() {
     return failover.planned().isPresent()
+        || mayBeStandby()
         || group.settings.isLossless()
         || node().info().report().flatMap(Report::view).isPresent();
+  }
+
+  /** Whether a leader must ask a majority for the group's role before it changes a node. */
+  public boolean mayBeStandby() {
+    return group.settings.standbyLink().isPresent()
+        || role.record.chosen().kind() != GroupRole.Kind.PRIMARY
+        || !role.record.isSettled();
+  }
+
+  /** Whether a node that counts as a master replicates from the link exactly if it should. */
+  public boolean isInRole(DataNode node) {
+    return node.feed.isPresent() == role.isStandby();
+  }
+
+  /**
+   * The guard that a node should have as the master. That of a stopped group refuses all writes.
+   */
+  public Guard guardFor(DataNode node) {
+    Guard enforced = group.settings.enforcedGuard();
+    return role.isStopped()
+        ? (enforced.isOn() ? enforced : node.guardPoll.found).stopped()
+        : enforced;
+  }
+
+  /**
+   * Grows with every change of the role or the master, so that a late command changes nothing. It
+   * is a sum, because a supervisor can learn the epoch of a change before its record.
+   */
+  public long roleVersion(RoleRecord record) {
+    return configEpoch.value() + record.proposed().since();
   }
 
   /** Whether the leader of the last failover is down, and so may not have finished it. */
@@ -485,7 +524,8 @@ public final class MonitoredMaster extends Schedulable {
         peers,
         pause.durable(),
         removals.all(),
-        rememberedView);
+        rememberedView,
+        role.saved());
   }
 
   // Scheduling.

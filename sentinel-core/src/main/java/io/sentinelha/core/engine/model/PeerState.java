@@ -41,6 +41,7 @@ public final class PeerState {
   public final HelloSchedule hello = new HelloSchedule();
   public final PeerDelivery pause = new PeerDelivery();
   public final PeerDelivery removals = new PeerDelivery();
+  public final RoleExchange role = new RoleExchange();
 
   PeerState(PeerSupervisor peer, long discoveredAt) {
     this.peer = peer;
@@ -146,6 +147,7 @@ public final class PeerState {
     hello.connectionRenewed();
     pause.connectionRenewed();
     removals.connectionRenewed();
+    role.connectionRenewed();
   }
 
   /** Discards the answers about the former master. */

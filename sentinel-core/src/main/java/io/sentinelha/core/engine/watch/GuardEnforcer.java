@@ -19,7 +19,10 @@ import java.util.List;
 public record GuardEnforcer(EngineContext ctx, MonitoredMaster master) {
 
   public void run() {
-    for (DataNode node : master.settings().isLossless() ? master.nodes() : List.of(master.node())) {
+    for (DataNode node :
+        master.settings().isLossless() || master.role.wasGiven()
+            ? master.nodes()
+            : List.of(master.node())) {
       long readAt = node.guardPoll.readAt;
       long period =
           node == master.node() ? Timings.WATCH_POLL : ctx.tuning.of(TunablePeriod.INFO_PERIOD);
@@ -34,10 +37,15 @@ public record GuardEnforcer(EngineContext ctx, MonitoredMaster master) {
     }
   }
 
-  /** A bundled replica confirms writes of a lossless group only if it has sync-replicas itself. */
+  /** Once a group has been given a role, any of its nodes may have to stop or resume writes. */
   private boolean applies(DataNode node) {
+    return master.isIdle()
+        && (isGuarded(node) || (master.role.wasGiven() && !master.topology.isUnrelated(node)));
+  }
+
+  /** A bundled replica confirms writes of a lossless group only if it has sync-replicas itself. */
+  private boolean isGuarded(DataNode node) {
     return master.settings().enforcedGuard().isOn()
-        && master.isIdle()
         && (node == master.node()
             ? node.role.reported == Role.PRIMARY
             : master.settings().isLossless()
@@ -47,8 +55,12 @@ public record GuardEnforcer(EngineContext ctx, MonitoredMaster master) {
 
   /** Corrects the settings that a node has reported, if they differ from the guard. */
   public void read(DataNode node, Guard found) {
-    Guard wanted = master.settings().enforcedGuard();
-    if (!applies(node) || wanted.isMetBy(found) || ctx.tilt.isActive()) {
+    node.guardPoll.found = found;
+    Guard usual = isGuarded(node) ? master.settings().enforcedGuard() : found.resumed();
+    Guard wanted = master.role.isStopped() ? usual.stopped() : usual;
+    // A supervisor that has lost its state must not let a stopped source write again.
+    boolean mayBeStopped = found.isStopped() && !master.role.wasGiven();
+    if (!applies(node) || wanted.isMetBy(found) || mayBeStopped || ctx.tilt.isActive()) {
       return;
     }
     if (node.guardPoll.fixedAt != EngineTime.NEVER
@@ -77,7 +89,10 @@ public record GuardEnforcer(EngineContext ctx, MonitoredMaster master) {
     if (guard.isOn() && node.info().goodReplicas() < 0) {
       return;
     }
-    boolean unsatisfied = guard.isOn() && node.info().goodReplicas() < guard.minReplicas();
+    boolean unsatisfied =
+        guard.isOn()
+            && !master.role.isStandby()
+            && node.info().goodReplicas() < guard.minReplicas();
     if (unsatisfied != master.guardUnsatisfied) {
       master.guardUnsatisfied = unsatisfied;
       EventName event = unsatisfied ? EventName.GUARD_UNSATISFIED : EventName.GUARD_SATISFIED;

@@ -248,9 +248,10 @@ public record HelloHandler(EngineContext ctx, MasterRegistry registry) {
     boolean outdated =
         master.activeFailover().filter(own -> config.isAfter(own.epoch())).isPresent();
     if (!outdated) {
-      boolean endsViewChange =
-          Fencing.changesViews(master) && !master.votes.epoch().isAfter(config);
-      if (master.isIdle() && endsViewChange) {
+      boolean endsAttempt =
+          (Fencing.changesViews(master) || master.mayBeStandby() || master.role.wasGiven())
+              && !master.votes.epoch().isAfter(config);
+      if (master.isIdle() && endsAttempt) {
         master.observer.kept();
         master.electionTimer.reset();
         master.nodes().forEach(DataNode::scheduleInfo);

@@ -20,7 +20,8 @@ import java.util.Optional;
 /** Records what an INFO reply shows: restarts, roles and new replicas. The rules act on it. */
 public record InfoReplyHandler(EngineContext ctx, MonitoredMaster master) {
 
-  public void process(DataNode node, NodeInfo info) {
+  public void process(DataNode node, NodeInfo reply) {
+    NodeInfo info = new LinkWatch(ctx, master).translate(node, reply);
     new RestartDetection(ctx, master).check(node, info);
     if (node == master.node()) {
       discoverReplicas(info);

@@ -61,7 +61,10 @@ final class Mutant {
     ClassLoader loader = new Loader(Mutant.class.getClassLoader(), compiled);
     try {
       Class<?> entry = Class.forName(MutantEntryPoint.class.getName(), true, loader);
-      String method = mutation.isOfCluster() ? "brokenRuleOfCluster" : "brokenRule";
+      String method =
+          mutation.isOfCluster()
+              ? "brokenRuleOfCluster"
+              : mutation.isOfStandby() ? "brokenRuleOfStandby" : "brokenRule";
       return new Mutant(loader, entry.getMethod(method, long.class));
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException(e);

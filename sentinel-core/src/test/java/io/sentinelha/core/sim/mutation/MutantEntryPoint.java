@@ -1,5 +1,6 @@
 package io.sentinelha.core.sim.mutation;
 
+import io.sentinelha.core.sim.StandbyRun;
 import io.sentinelha.core.sim.cluster.RandomCluster;
 import io.sentinelha.core.sim.run.SeedRun;
 
@@ -15,6 +16,11 @@ public final class MutantEntryPoint {
     } catch (RuntimeException e) {
       return "nothing throws";
     }
+  }
+
+  /** The same for the simulation of two sites. */
+  public static String brokenRuleOfStandby(long seed) {
+    return StandbyRun.of(seed).rule().orElse("");
   }
 
   /** Runs the failover simulation and returns the violated invariant, or an empty string. */

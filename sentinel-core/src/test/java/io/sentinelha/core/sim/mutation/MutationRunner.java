@@ -10,6 +10,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** Runs mutation testing: for each mutation, it tries seeds until an invariant is violated. */
 public final class MutationRunner {
@@ -48,18 +49,27 @@ public final class MutationRunner {
   }
 
   private static boolean passesUnmutated(SourceMutation mutation, long seed) {
+    if (mutation.isOfStandby()) {
+      return MutantEntryPoint.brokenRuleOfStandby(seed).isEmpty();
+    }
     return mutation.isOfCluster()
         ? MutantEntryPoint.brokenRuleOfCluster(seed).isEmpty()
         : MutantEntryPoint.brokenRule(seed).isEmpty();
   }
 
+  static List<SourceMutation> all() {
+    return Stream.concat(SourceMutation.ALL.stream(), StandbyMutations.ALL.stream()).toList();
+  }
+
   /** Tests all mutations in parallel and reports the results in list order. */
   static List<Detection> detectAll(
-      Map<String, Integer> firstGuesses, Consumer<Detection> listener) {
+      List<SourceMutation> mutations,
+      Map<String, Integer> firstGuesses,
+      Consumer<Detection> listener) {
     ExecutorService pool = Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors());
     try {
       List<Future<Detection>> running = new ArrayList<>();
-      for (SourceMutation mutation : SourceMutation.ALL) {
+      for (SourceMutation mutation : mutations) {
         running.add(
             pool.submit(() -> detect(mutation, firstGuesses.getOrDefault(mutation.name(), 1))));
       }
@@ -80,7 +90,11 @@ public final class MutationRunner {
   public static void main(String[] args) {
     System.out.println("| mutation | rule that it breaks | seeds until caught | caught by |");
     System.out.println("| --- | --- | ---: | --- |");
-    List<Detection> all = detectAll(Map.of(), one -> System.out.println(one.row()));
+    List<Detection> all =
+        detectAll(
+            List.of(args).contains("--standby") ? StandbyMutations.ALL : all(),
+            Map.of(),
+            one -> System.out.println(one.row()));
     System.exit(all.stream().allMatch(one -> one.seed.isPresent()) ? 0 : 1);
   }
 }

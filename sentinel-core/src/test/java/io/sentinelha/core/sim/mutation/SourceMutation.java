@@ -44,6 +44,11 @@ record SourceMutation(
     return type.startsWith(QUORUM + "roster.") || type.equals(QUORUM + "Franchise");
   }
 
+  /** Whether the simulation of two sites detects it. */
+  boolean isOfStandby() {
+    return StandbyMutations.ALL.contains(this);
+  }
+
   /** Whether the run of this seed executes the mutated code. */
   boolean isTriedBy(long seed) {
     return !LOSSLESS_ONLY.contains(type) || FaultPlan.isLossless(seed);

@@ -44,7 +44,7 @@ final class SourceMutationTest {
 
   @Test
   void everyMutationMatchesItsSource() {
-    assertThat(SourceMutation.ALL)
+    assertThat(MutationRunner.all())
         .allSatisfy(one -> assertThatCode(() -> Mutant.mutated(one)).doesNotThrowAnyException());
   }
 
@@ -60,7 +60,9 @@ final class SourceMutationTest {
   @Test
   @Slow
   void everyMutationIsFound() {
-    assertThat(MutationRunner.detectAll(LATE, one -> System.out.println(one.row())))
+    assertThat(
+            MutationRunner.detectAll(
+                SourceMutation.ALL, LATE, one -> System.out.println(one.row())))
         .hasSizeGreaterThanOrEqualTo(15)
         .allSatisfy(one -> assertThat(one.seed()).as(one.mutation().name()).isPresent());
   }

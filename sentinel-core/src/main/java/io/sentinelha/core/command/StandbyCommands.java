@@ -1,0 +1,68 @@
+package io.sentinelha.core.command;
+
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.StandbyView;
+import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.quorum.standby.GroupRole;
+import io.sentinelha.quorum.standby.RoleRecord;
+import io.sentinelha.resp.Args;
+import io.sentinelha.resp.CommandError;
+import io.sentinelha.resp.server.CommandCall;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.LongSupplier;
+
+/** Handles SENTINEL STANDBY, on which the commands of {@code sentinel standby} are built. */
+record StandbyCommands(ManagementCommands management, LongSupplier clock) {
+
+  private static final long LONGEST_HOLD_MILLIS = 60_000;
+  private static final CommandError USAGE =
+      CommandError.of(
+          "ERR syntax error: SENTINEL STANDBY STATUS <name> | ROLE <name> <role> <version>"
+              + " | HOLD <name> <ms>; see 'sentinel standby --help'");
+
+  void handle(CommandCall call) {
+    Args args = call.args();
+    PrimaryView master = management.view().get().primaries().get(args.text(3));
+    if (master == null) {
+      throw InspectionCommands.NO_SUCH_MASTER;
+    }
+    String name = master.name();
+    switch (args.text(2).toLowerCase(Locale.ROOT) + "/" + args.count()) {
+      case "status/4" -> DiagnosticCommands.write(call.reply(), status(master));
+      case "role/6" -> {
+        GroupRole.Kind kind = GroupRole.Kind.named(args.text(4)).orElseThrow(() -> USAGE);
+        long version = args.number(5);
+        management.submit(call, id -> new Event.ChangeGroupRole(id, name, kind, version));
+      }
+      case "hold/5" -> {
+        long millis = Math.min(args.number(4), LONGEST_HOLD_MILLIS);
+        management.submit(call, id -> new Event.HoldProxies(id, name, millis));
+      }
+      case "record/5" -> {
+        RoleRecord record = RoleRecord.parse(args.text(4)).orElseThrow(() -> USAGE);
+        management.submitPipelined(call, id -> new Event.RoleTold(id, name, record));
+      }
+      default -> throw USAGE;
+    }
+  }
+
+  private Map<String, String> status(PrimaryView master) {
+    StandbyView standby = master.standby();
+    Map<String, String> fields = new LinkedHashMap<>();
+    fields.put("role", standby.kind().wireName());
+    fields.put("role-epoch", Long.toString(standby.record().chosen().since()));
+    fields.put("version", Long.toString(standby.version()));
+    boolean isChanging = !standby.record().isSettled() || master.isFailingOver();
+    fields.put("changing", isChanging ? "1" : "0");
+    fields.put("standby-link", master.settings().standbyLink().map(Endpoint::toString).orElse(""));
+    fields.put("head", master.address().toString());
+    fields.put("head-link", standby.feed().map(feed -> feed.isUp() ? "up" : "down").orElse("none"));
+    long now = clock.getAsLong();
+    fields.put("complete-ms", Long.toString(standby.completeAt().map(at -> now - at).orElse(-1L)));
+    standby.link().ifPresent(link -> fields.putAll(link.fields()));
+    return fields;
+  }
+}

@@ -1,0 +1,121 @@
+package io.sentinelha.core.engine.failover;
+
+import io.sentinelha.core.engine.DataOrder;
+import io.sentinelha.core.engine.EngineReply;
+import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.Role;
+import io.sentinelha.core.engine.Timings;
+import io.sentinelha.core.engine.TunablePeriod;
+import io.sentinelha.core.engine.context.EngineContext;
+import io.sentinelha.core.engine.model.DataNode;
+import io.sentinelha.core.engine.model.Failover.Selecting;
+import io.sentinelha.core.engine.model.FailoverReason.RoleRequest;
+import io.sentinelha.core.engine.model.MonitoredMaster;
+import io.sentinelha.quorum.standby.RoleRecord;
+import java.util.Comparator;
+import java.util.Optional;
+
+/**
+ * Changes a group's role, and brings its master in line with it. Both take a re-election, so any
+ * supervisor can finish what a failed leader began.
+ */
+public record RoleChange(EngineContext ctx, MonitoredMaster master) {
+
+  /** Starts an operator's change. No failover may be in progress. */
+  public void begin(Event.ChangeGroupRole command) {
+    Optional<String> refusal = refusal(command);
+    if (refusal.isPresent()) {
+      ctx.refuse(command.requestId(), refusal.get());
+      return;
+    }
+    new MasterReelection(ctx, master)
+        .start(Optional.of(new RoleRequest(command.kind(), command.version())));
+    ctx.answer(command.requestId(), EngineReply.OK);
+    master.scheduleEvaluation();
+  }
+
+  private Optional<String> refusal(Event.ChangeGroupRole command) {
+    if (command.kind().isStandby() && master.settings().standbyLink().isEmpty()) {
+      return Optional.of("ERR A standby needs the setting standby-link");
+    }
+    if (command.kind().isStandby() && Fencing.of(master) != Fencing.NONE) {
+      return Optional.of("ERR A lossless group cannot be a standby: lower write-safety first");
+    }
+    if (command.version() != master.roleVersion(master.role.record)) {
+      return Optional.of("CHANGED The group has changed since its role was read");
+    }
+    if (ctx.tilt.isActive()) {
+      return Optional.of("TILT This supervisor is in tilt mode after a stall");
+    }
+    return new FailoverAbort(ctx, master).isUnreachable()
+        ? Optional.of("NOGOODPRIMARY The master is down; it must return or be replaced first")
+        : Optional.empty();
+  }
+
+  /** Spreads the record, and starts a re-election if a change is unfinished. */
+  public void run() {
+    if (!master.mayBeStandby() && master.role.record.equals(RoleRecord.NONE)) {
+      return;
+    }
+    new RoleRecords(ctx, master).exchange(ctx.tuning.of(TunablePeriod.INFO_PERIOD));
+    DataNode head = master.node();
+    if (!master.isIdle() || master.isDown()) {
+      return;
+    }
+    // During a pause, an operator may have changed the master by hand.
+    if (master.role.record.isSettled() && (!isOutOfLine() || master.pause.isActive(ctx.now))) {
+      master.electionTimer.cancel();
+      return;
+    }
+    // Until then, the leader that has changed the role or the master may still be at work.
+    long settled = Math.max(master.role.changedAt, master.movedAt) + Timings.ROLE_SEEN;
+    if (!ctx.isDue(settled)) {
+      return;
+    }
+    if (head.info().receivedAt() < settled) {
+      head.pollInfo(Timings.DECISION_POLL);
+    } else if (new Candidacy(ctx, master).isDue(0)) {
+      new MasterReelection(ctx, master).start();
+    }
+  }
+
+  private boolean isOutOfLine() {
+    DataNode head = master.node();
+    return head.role.reported == Role.PRIMARY
+        && !head.info().isLoading()
+        && !master.isInRole(head)
+        && master.settings().standbyLink().isPresent();
+  }
+
+  /** The leader's action in a re-election; false if the master is in line with the role. */
+  boolean apply(Selecting stage) {
+    if (!isOutOfLine()) {
+      return false;
+    }
+    Optional<DataNode> ahead = master.role.isStandby() ? Optional.empty() : replicaWithMoreData();
+    if (ahead.isPresent()) {
+      new ReplicaPromotion(ctx, master).begin(stage, ahead.get());
+    } else {
+      master.advance(stage.toSendingPromotion(master.node(), ctx.now));
+    }
+    return true;
+  }
+
+  /**
+   * A head that restarts from an old snapshot gets the rest from the source. If the source is gone,
+   * its promotion would erase that rest on the replicas, which could not sync from it meanwhile.
+   */
+  private Optional<DataNode> replicaWithMoreData() {
+    return master.replicas().stream()
+        .filter(r -> r.isReachable() && !r.info().isLoading() && !master.topology.isUnrelated(r))
+        .filter(r -> r.feed.isPresent() ? !r.feed.get().isUp() : isCutOff(r))
+        .filter(r -> r.info().priority() > 0)
+        .filter(r -> DataOrder.of(master.node().data(), r.data()).isLess())
+        .max(Comparator.comparingLong(r -> r.data().offset()));
+  }
+
+  /** A replica whose link is up may only seem ahead, because its INFO is newer. */
+  private static boolean isCutOff(DataNode replica) {
+    return replica.info().isReplica() && !replica.info().replicationUp();
+  }
+}

@@ -1,0 +1,93 @@
+package io.sentinelha.core.engine.failover;
+
+import io.sentinelha.core.engine.Effect;
+import io.sentinelha.core.engine.EngineReply;
+import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.EventName;
+import io.sentinelha.core.engine.LinkRequest;
+import io.sentinelha.core.engine.RoleAnswer;
+import io.sentinelha.core.engine.context.EngineContext;
+import io.sentinelha.core.engine.model.DataNode;
+import io.sentinelha.core.engine.model.MonitoredMaster;
+import io.sentinelha.core.engine.model.PeerState;
+import io.sentinelha.core.engine.model.RoleState;
+import io.sentinelha.quorum.Epoch;
+import io.sentinelha.quorum.standby.GroupRole;
+import io.sentinelha.quorum.standby.ReceivedLog;
+import io.sentinelha.quorum.standby.RoleRecord;
+import java.util.List;
+
+/** Keeps this supervisor's {@link RoleRecord}, and exchanges it with the peers. */
+public record RoleRecords(EngineContext ctx, MonitoredMaster master) {
+
+  /** Merges a record into this supervisor's, and saves the result. */
+  public void learn(RoleRecord other) {
+    RoleState role = master.role;
+    RoleRecord before = role.record;
+    RoleRecord after = before.merge(other);
+    long epoch = Math.max(after.ballot(), after.proposed().since());
+    if (after.equals(before) || !ctx.currentEpoch.believes(epoch)) {
+      return;
+    }
+    role.record = after;
+    role.changedAt = ctx.now;
+    if (after.chosen().since() != before.chosen().since()) {
+      role.received = ReceivedLog.EMPTY; // The new command may name another source.
+    }
+    role.version = master.scheduleSave();
+    // The next election must have a higher ballot, also after most supervisors lost their state.
+    master.contestedEpoch = master.contestedEpoch.max(new Epoch(epoch));
+    if (epoch > ctx.currentEpoch.value()) {
+      ctx.durability.whenSaved(role.version, List.of(master.adopt(new Epoch(epoch))));
+    }
+    if (after.chosen().kind() != before.chosen().kind()) {
+      announce(after.chosen());
+    }
+    master.nodes().forEach(DataNode::scheduleInfo);
+    master.nodes().forEach(node -> node.guardPoll.readAgain());
+    master.reassess();
+    master.scheduleEvaluation();
+  }
+
+  private void announce(GroupRole chosen) {
+    String details = " " + chosen.kind().wireName() + " epoch " + chosen.since();
+    ctx.durability.whenSaved(
+        master.role.version,
+        List.of(new Effect.Announce(master.events.notice(EventName.GROUP_ROLE, details))));
+  }
+
+  /**
+   * A peer sends its record. The answer is a promise or an acceptance, so it waits for the disk.
+   */
+  public void told(Event.RoleTold event) {
+    learn(event.record());
+    RoleAnswer answer = new RoleAnswer(master.role.record, master.votes.epoch().value());
+    EngineReply reply = new EngineReply.OkWithMessage(answer.toString());
+    long version = Math.max(master.role.version, master.votedVersion);
+    if (ctx.durability.isSaved(version)) {
+      ctx.answer(event.requestId(), reply);
+    } else {
+      ctx.durability.whenSaved(
+          version,
+          new Effect.Answer(event.requestId(), reply),
+          new Effect.Answer(event.requestId(), new EngineReply.OkWithMessage(RoleAnswer.UNSAVED)));
+    }
+  }
+
+  public void answered(PeerState peerState, Event.RoleAnswered event) {
+    peerState.role.answered(event.answer(), event.isRefused());
+    event.answer().map(RoleAnswer::record).ifPresent(this::learn);
+    master.scheduleEvaluation();
+  }
+
+  /** Sends the record to the peers whenever it changes, and otherwise once per period. */
+  void exchange(long period) {
+    for (PeerState peerState : master.peerStates()) {
+      if (peerState.role.begin(ctx, peerState.peer, master.role.record, period)) {
+        peerState.peer.link.send(
+            new LinkRequest.TellRole(master.id, master.name, master.role.record),
+            master.settings().renamedCommands());
+      }
+    }
+  }
+}

@@ -1,0 +1,84 @@
+package io.sentinelha.core.engine.watch;
+
+import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.History;
+import io.sentinelha.core.engine.NodeInfo;
+import io.sentinelha.core.engine.Role;
+import io.sentinelha.core.engine.StandbyView;
+import io.sentinelha.core.engine.context.EngineContext;
+import io.sentinelha.core.engine.context.EngineTime;
+import io.sentinelha.core.engine.failover.RoleRecords;
+import io.sentinelha.core.engine.model.DataNode;
+import io.sentinelha.core.engine.model.MonitoredMaster;
+import io.sentinelha.core.engine.model.RoleState;
+import io.sentinelha.quorum.standby.GroupRole;
+import io.sentinelha.quorum.standby.ReceivedLog;
+import io.sentinelha.quorum.standby.ReplicationState;
+import java.util.Optional;
+
+/** Records how a standby follows its source: from the nodes' INFO, and the proxies' reports. */
+public record LinkWatch(EngineContext ctx, MonitoredMaster master) {
+
+  /**
+   * The INFO as the other rules get it. A node that replicates from the link counts as a master,
+   * whatever the state of that link: it is where the group's data comes from.
+   */
+  NodeInfo translate(DataNode node, NodeInfo info) {
+    boolean followsLink =
+        info.role().equals(Optional.of(Role.REPLICA))
+            && info.primary().isPresent()
+            && info.primary().equals(master.settings().standbyLink());
+    if (!followsLink) {
+      node.feed = Optional.empty();
+      return info;
+    }
+    boolean isUp = info.linkUp().orElse(false);
+    node.feed = Optional.of(new StandbyView.Feed(isUp, info.isSyncing(), info.linkDownSeconds()));
+    if (node == master.node()) {
+      headReported(info, isUp);
+    }
+    return info.asMaster();
+  }
+
+  private void headReported(NodeInfo info, boolean isLinked) {
+    RoleState role = master.role;
+    RoleRecords records = new RoleRecords(ctx, master);
+    long requestedAt = master.node().infoRequestedAt();
+    records.learn(role.record.choose(GroupRole.ASSUMED_STANDBY));
+    // Without the time of its request, the reply cannot be dated.
+    if (!role.isStandby()
+        || info.isLoading()
+        || info.history().isEmpty()
+        || requestedAt == EngineTime.NEVER) {
+      return;
+    }
+    History own = info.history().get();
+    ReceivedLog before = role.received;
+    role.received =
+        before.with(
+            new ReplicationState(own.id(), own.offset(), own.previousId(), own.forkedAt() - 1),
+            isLinked,
+            requestedAt);
+    if (!role.received.hasIdsOf(before)) {
+      master.scheduleSave();
+    }
+    if (isLinked) {
+      records.learn(role.record.choose(role.record.chosen().seeded()));
+    }
+  }
+
+  /** A proxy reports on its link. No decision depends on that. */
+  public void reported(Event.LinkReported event) {
+    RoleState role = master.role;
+    role.links.keySet().retainAll(master.proxies.keySet());
+    if (master.proxies.containsKey(event.proxyId())) {
+      role.links.put(
+          event.proxyId(), new StandbyView.Link(event.proxyId(), event.status(), ctx.now));
+    }
+    if (event.status().lagMillis() >= 0) {
+      long at = ctx.now - event.status().lagMillis();
+      role.completeAt = Optional.of(Math.max(at, role.completeAt.orElse(at)));
+    }
+    master.viewChanged();
+  }
+}

@@ -1,0 +1,149 @@
+package io.sentinelha.core.sim;
+
+import io.sentinelha.core.sim.SiteFaults.Incident;
+import io.sentinelha.core.sim.run.RunOutcome;
+import io.sentinelha.core.sim.run.Simulation;
+import io.sentinelha.quorum.standby.GroupRole.Kind;
+import java.io.IOException;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+
+/**
+ * One seed of {@code bin/sim --standby}: a standby follows its source through up to three
+ * incidents, and every other run ends with a switchover during which supervisors fail.
+ */
+public final class StandbyRun {
+
+  private final SimulationRun world;
+  private final SplittableRandom random;
+  private final TwoSites sites;
+  private final SiteFaults faults;
+
+  private StandbyRun(long seed, boolean writesLines) {
+    world = new SimulationRun(seed);
+    if (writesLines) {
+      world.journal.writeLines();
+    }
+    random = world.newRandom();
+    sites = new TwoSites(world, random.nextInt(3) == 0);
+    faults = new SiteFaults(sites);
+    world.network.latencyUpTo(2 + random.nextInt(8));
+  }
+
+  public static void main(String[] args) throws IOException, InterruptedException {
+    System.exit(
+        Simulation.run(
+            List.of(args),
+            StandbyRun::of,
+            seed -> new StandbyRun(seed, true).run(),
+            System.out,
+            System.err));
+  }
+
+  public static RunOutcome of(long seed) {
+    return new StandbyRun(seed, false).run();
+  }
+
+  private RunOutcome run() {
+    Optional<InvariantViolation> violation = Optional.empty();
+    try {
+      sites.start();
+      world.run(2_000 + random.nextInt(5_000));
+      runIncidents();
+      if (random.nextBoolean()) {
+        switchOver();
+      }
+    } catch (InvariantViolation e) {
+      violation = Optional.of(e);
+    }
+    return new RunOutcome(
+        world.seed,
+        world.journal.hash(),
+        world.scheduler.now(),
+        world.writes(),
+        sites.accepted.cardinality(),
+        Map.of(),
+        world.servers().stream().mapToInt(server -> server.promotions).sum(),
+        0,
+        List.of(),
+        violation.map(InvariantViolation::rule),
+        violation.map(e -> String.valueOf(e.getMessage())).orElse(""),
+        world.journal.lines());
+  }
+
+  private void runIncidents() {
+    int count = 1 + random.nextInt(3);
+    boolean mayDiverge = count > 1;
+    for (int i = 0; i < count; i++) {
+      Incident incident = List.of(Incident.values()).get(random.nextInt(Incident.values().length));
+      mayDiverge |= !incident.isHarmless;
+      faults.inject(incident);
+      world.run(random.nextInt(4_000));
+    }
+    faults.awaitEnd();
+    world.run(3_000);
+    boolean isExcused = mayDiverge;
+    sites.await(
+        "the end of the incidents",
+        () -> sites.isCurrent() || (isExcused && sites.source.isHealthy() && sites.isDiverged()));
+    if (!sites.isCurrent()) {
+      sites.follow();
+    }
+  }
+
+  private void switchOver() {
+    SimulatedSite standby = sites.standby;
+    world.run(3_000);
+    sites.await("a calm", () -> sites.isCurrent() && standby.allReport(Kind.STANDBY));
+    sites.accepted.clear();
+    long version = standby.version();
+    sites.stopSource();
+    SimulatedSupervisor leader = standby.supervisors.get(random.nextInt(3));
+    sites.checker.mayPromote(true);
+    standby.request(leader, Kind.PRIMARY, version);
+    world.run(random.nextInt(60));
+    faults.failSupervisor(leader, 500 + random.nextInt(6_000));
+    switch (random.nextInt(4)) {
+      case 0 -> faults.failSupervisors(standby, 500 + random.nextInt(3_000));
+      case 1 -> faults.failSupervisors(sites.source, 500 + random.nextInt(3_000));
+      case 2 -> faults.inject(Incident.SOURCE_MASTER_DIES);
+      default -> {}
+    }
+    faults.awaitEnd();
+    SimulatedSite writer = random.nextBoolean() ? finish() : abort(leader, version);
+    sites.await(writer.name + " takes writes", () -> writer.isHealthy() && takesWrites(writer));
+    world.run(3_000);
+    BitSet lost = (BitSet) sites.accepted.clone();
+    BitSet kept = new BitSet();
+    writer.master().data().mark(kept);
+    lost.andNot(kept);
+    if (writer == standby && !lost.isEmpty()) {
+      throw new InvariantViolation(world, StandbyChecker.ONE_WRITER, "lost " + lost);
+    }
+  }
+
+  private SimulatedSite finish() {
+    if (!sites.checker.isPromoted()) {
+      sites.standby.changeRole(Kind.PRIMARY);
+    }
+    return sites.standby;
+  }
+
+  private SimulatedSite abort(SimulatedSupervisor leader, long version) {
+    sites.abort();
+    if (sites.checker.isPromoted()) {
+      return sites.standby;
+    }
+    sites.checker.mayPromote(false);
+    sites.standby.request(leader, Kind.PRIMARY, version); // From the interrupted command.
+    return sites.source;
+  }
+
+  private boolean takesWrites(SimulatedSite site) {
+    int last = sites.accepted.length() - 1;
+    return last >= world.writes() - 1 && site.master().data().contains(last);
+  }
+}

@@ -1,0 +1,140 @@
+package io.sentinelha.core.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.sim.SimulatedDataServer.StartupData;
+import io.sentinelha.core.sim.run.RunOutcome;
+import io.sentinelha.quorum.standby.GroupRole.Kind;
+import io.sentinelha.quorum.standby.SyncVerdict.Refused;
+import io.sentinelha.testkit.Slow;
+import io.sentinelha.testkit.Soak;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+/** Scripted faults of a standby and its source. {@link StandbyChecker} watches every one. */
+final class StandbyScenarioTest {
+
+  private final TwoSites sites = new TwoSites(new SimulationRun(1), false).start();
+  private final SimulationRun world = sites.world;
+  private final SimulatedSite source = sites.source;
+  private final SimulatedSite standby = sites.standby;
+
+  @Test
+  @Slow
+  void noSeedViolatesAnInvariant() {
+    assertThat(
+            LongStream.rangeClosed(1, Soak.count("standby.seeds", 100, 10_000))
+                .parallel()
+                .mapToObj(StandbyRun::of)
+                .filter(outcome -> !outcome.hasPassed())
+                .map(RunOutcome::message))
+        .isEmpty();
+  }
+
+  @Test
+  void aSourceThatIsRebuiltEmptyLeavesTheStandbyItsData() {
+    world.run(3_000);
+    source.servers().forEach(SimulatedHost::kill);
+    world.run(500);
+    long keys = standby.master().data().keys();
+    source.servers().forEach(server -> server.restart(StartupData.EMPTY));
+
+    sites.await("the refusal", sites::isDiverged);
+
+    assertThat(sites.link.lastVerdict).contains(Refused.UNRELATED);
+    assertThat(standby.servers()).allMatch(server -> server.data().keys() == keys);
+  }
+
+  @Test
+  void aHeadIsReplacedAndPromotedWhileTheSourceHasLongBeenDown() {
+    source.hosts().forEach(SimulatedHost::powerOff);
+    world.run(120_000);
+    SimulatedDataServer former = standby.master();
+    former.kill();
+    sites.await("a new head", () -> standby.master() != former && isSettled());
+    assertThat(standby.master().follows()).contains(standby.linkAddress);
+
+    promote();
+
+    assertThat(standby.master().isMaster()).isTrue();
+  }
+
+  private boolean isSettled() {
+    return standby.allReport(Kind.STANDBY);
+  }
+
+  private void promote() {
+    sites.checker.mayPromote(true);
+    standby.changeRole(Kind.PRIMARY);
+    sites.await(
+        "the promotion", () -> standby.master().isMaster() && standby.allReport(Kind.PRIMARY));
+  }
+
+  @Test
+  void aPromotionTakesTheReplicaThatHasMoreThanARestartedHead() {
+    world.run(3_000);
+    SimulatedDataServer head = standby.master();
+    source.hosts().forEach(SimulatedHost::powerOff);
+    world.run(200);
+    long offset = head.data().offset();
+    head.kill();
+    head.restart(StartupData.OLD);
+    assertThat(head.data().offset()).isLessThan(offset);
+    world.run(5_000);
+
+    promote();
+
+    assertThat(standby.master().data().history().forkedAt() - 1).isEqualTo(offset);
+  }
+
+  @Test
+  void supervisorsThatHaveAllLostTheirStateKeepTheStandbyOne() {
+    standby.supervisors.forEach(SimulatedHost::kill);
+    standby.supervisors.forEach(SimulatedSupervisor::restartWithFirstState);
+    world.run(15_000);
+    SimulatedDataServer former = standby.master();
+
+    standby.supervisors.get(0).ask(id -> new Event.ForceFailover(id, standby.name), reply -> {});
+
+    sites.await("a new head", () -> standby.master() != former && sites.isCurrent());
+    assertThat(standby.allReport(Kind.STANDBY)).isTrue();
+  }
+
+  @Test
+  void aSupervisorThatHasLostItsStateDoesNotResumeAStoppedSource() {
+    TwoSites guarded = new TwoSites(new SimulationRun(1), true).start();
+    guarded.stopSource();
+    guarded.accepted.clear();
+    List<SimulatedSupervisor> supervisors = guarded.source.supervisors;
+
+    supervisors.forEach(SimulatedHost::kill);
+    supervisors.get(0).restartWithFirstState();
+    guarded.world.run(10_000);
+
+    assertThat(guarded.accepted.isEmpty()).isTrue();
+  }
+
+  /** The hello with the promotion's epoch comes through the nodes, before the role record. */
+  @Test
+  void anAbortFromASupervisorThatMissedThePromotionChangesNothing() {
+    SimulatedSupervisor late = standby.supervisors.get(2);
+    sites.stopSource();
+    standby.supervisors.subList(0, 2).forEach(peer -> world.network.cut(late, peer));
+    sites.checker.mayPromote(true);
+    standby.request(standby.supervisors.get(0), Kind.PRIMARY, standby.version());
+    world.run(900);
+    sites.await(
+        "the epoch", () -> late.master(standby.name).configEpoch().value() == standby.since());
+    assertThat(standby.roleAt(late).kind()).isEqualTo(Kind.STANDBY);
+    long version = standby.roleAt(late).version();
+
+    world.network.heal();
+    sites.await("the record", () -> standby.allReport(Kind.PRIMARY));
+    standby.request(late, Kind.STANDBY, version);
+    world.run(10_000);
+
+    assertThat(standby.allReport(Kind.PRIMARY)).isTrue();
+  }
+}
