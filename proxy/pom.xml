@@ -18,6 +18,10 @@
       <artifactId>resp</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.sentinelha</groupId>
+      <artifactId>quorum</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-handler</artifactId>
     </dependency>

@@ -7,6 +7,7 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.EventLoop;
 import io.netty.handler.codec.ByteToMessageDecoder;
+import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.sentinelha.proxy.routing.HostPort;
@@ -42,6 +43,7 @@ final class AdminConnection extends ByteToMessageDecoder {
   private final ProxyResources resources;
   private final EventLoop loop;
   private final Listener listener;
+  private final @Nullable SslContext encryption;
   private final RespReader reader = new RespReader(ReplyLimits.DEFAULT);
   private final Queue<Consumer<RespValue>> outstanding = new ArrayDeque<>();
   private @Nullable Channel channel;
@@ -50,26 +52,29 @@ final class AdminConnection extends ByteToMessageDecoder {
   private long waitingSince;
 
   AdminConnection(ProxyResources resources, EventLoop loop, Listener listener) {
+    this(resources, loop, listener, resources.outgoingTls());
+  }
+
+  AdminConnection(
+      ProxyResources resources,
+      EventLoop loop,
+      Listener listener,
+      @Nullable SslContext encryption) {
+    this.encryption = encryption;
     this.resources = resources;
     this.loop = loop;
     this.listener = listener;
   }
 
   void open(HostPort address) {
-    resources.resolver.execute(
-        () -> {
-          InetSocketAddress resolved = new InetSocketAddress(address.host(), address.port());
-          if (!loop.isShuttingDown()) {
-            loop.execute(() -> open(resolved));
-          }
-        });
+    resources.resolve(address, loop, this::open);
   }
 
   void open(InetSocketAddress address) {
     if (address.isUnresolved()) {
       fail("the host name cannot be resolved");
     } else if (!closed) {
-      ChannelFuture attempt = resources.connect(loop, address, this);
+      ChannelFuture attempt = resources.connect(loop, address, encryption, this);
       channel = attempt.channel();
       attempt.addListener(
           done -> {

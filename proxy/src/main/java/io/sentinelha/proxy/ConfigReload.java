@@ -32,6 +32,10 @@ record ConfigReload(
           "masterauth",
           "sentinel-user",
           "sentinel-pass",
+          "source-user",
+          "source-pass",
+          "source-sentinel-user",
+          "source-sentinel-pass",
           "moving-host",
           "maxclients",
           "maxmemory-clients",
@@ -40,7 +44,7 @@ record ConfigReload(
           "shutdown-timeout",
           "wait-timeout");
   private static final Set<String> FIXED_TLS =
-      Set.of("tls-port", "tls-replica-port", "tls-replication");
+      Set.of("tls-port", "tls-replica-port", "tls-standby-port", "tls-replication");
 
   static ConfigReload apply(ProxyConfig running, ProxyConfig next) {
     ConfigReload reload =
@@ -97,7 +101,8 @@ record ConfigReload(
       if (current == null || current.get().equals(setting.get())) {
         continue;
       }
-      if (RELOADABLE.contains(name) || (name.startsWith("tls-") && !FIXED_TLS.contains(name))) {
+      if (RELOADABLE.contains(name)
+          || (name.matches("(source-)?tls-.*") && !FIXED_TLS.contains(name))) {
         changes.put(name, setting.get());
       } else {
         needRestart.add(name);

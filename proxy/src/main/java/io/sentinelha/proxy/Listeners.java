@@ -24,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,12 +37,19 @@ final class Listeners {
   private static final byte[] TOO_MANY_CLIENTS =
       "-ERR max number of clients reached\r\n".getBytes(StandardCharsets.US_ASCII);
 
+  private enum Purpose {
+    MASTER,
+    REPLICAS,
+    LINK
+  }
+
   private final ProxyResources resources;
   private final ProxyConfig config;
 
   /** What closes each port and socket of a master. */
   private final Map<MasterService, List<Runnable>> closers = new HashMap<>();
 
+  private final AtomicInteger linkConnections = new AtomicInteger();
   private boolean closed;
 
   Listeners(ProxyResources resources) {
@@ -54,10 +62,12 @@ final class Listeners {
       return;
     }
     MasterSection master = service.section;
-    listen(service, master.port, false, false);
-    listen(service, master.tlsPort, false, true);
-    listen(service, master.replicaPort, true, false);
-    listen(service, master.tlsReplicaPort, true, true);
+    listen(service, master.port, Purpose.MASTER, false);
+    listen(service, master.tlsPort, Purpose.MASTER, true);
+    listen(service, master.replicaPort, Purpose.REPLICAS, false);
+    listen(service, master.tlsReplicaPort, Purpose.REPLICAS, true);
+    listen(service, master.source.port, Purpose.LINK, false);
+    listen(service, master.source.tlsPort, Purpose.LINK, true);
     if (!master.unixSocket.value().isEmpty()) {
       Path file = Path.of(master.unixSocket.value()).toAbsolutePath();
       // If the proxy replaced a live socket, its owner would delete the new one when it exits.
@@ -66,13 +76,14 @@ final class Listeners {
       }
       int mode = Integer.parseInt(master.unixMode.value(), 8);
       UnixListener socket =
-          UnixListener.open(resources.io, bootstrap(service, false, false), file, mode, "");
+          UnixListener.open(
+              resources.io, bootstrap(service, Purpose.MASTER, false), file, mode, "");
       closersOf(service).add(() -> socket.close(CLOSE_MILLIS));
       log.info("unixsocket of {}: {}", master.name, file);
     }
   }
 
-  private ServerBootstrap bootstrap(MasterService service, boolean toReplicas, boolean tls) {
+  private ServerBootstrap bootstrap(MasterService service, Purpose purpose, boolean tls) {
     return new ServerBootstrap()
         .group(resources.io)
         .option(ChannelOption.SO_BACKLOG, BACKLOG)
@@ -82,18 +93,18 @@ final class Listeners {
             new ChannelInitializer<>() {
               @Override
               protected void initChannel(Channel client) {
-                accept(service, client, toReplicas, tls);
+                accept(service, client, purpose, tls);
               }
             });
   }
 
-  private void listen(MasterService service, LongSetting port, boolean toReplicas, boolean tls)
+  private void listen(MasterService service, LongSetting port, Purpose purpose, boolean tls)
       throws ListenException {
     if (port.value() == 0) {
       return;
     }
     ServerBootstrap bootstrap =
-        bootstrap(service, toReplicas, tls)
+        bootstrap(service, purpose, tls)
             .option(ChannelOption.SO_REUSEADDR, true)
             .childOption(ChannelOption.TCP_NODELAY, true);
     if (config.reusePort.value()) {
@@ -116,9 +127,11 @@ final class Listeners {
     return bind.matches("-?(::\\*|[0:]*:[0:]*)") ? List.of(bind, "-*") : List.of(bind.split(" +"));
   }
 
-  private void accept(MasterService service, Channel client, boolean toReplicas, boolean tls) {
-    client.closeFuture().addListener(closed -> resources.clients.decrementAndGet());
-    if (resources.clients.incrementAndGet() > resources.maxClients) {
+  private void accept(MasterService service, Channel client, Purpose purpose, boolean tls) {
+    // Clients must not crowd out the link, and a shutdown does not wait for it.
+    AtomicInteger count = purpose == Purpose.LINK ? linkConnections : resources.clients;
+    client.closeFuture().addListener(closed -> count.decrementAndGet());
+    if (count.incrementAndGet() > resources.maxClients) {
       service.count(Incident.REJECTED);
       // As in Redis, a rejected TLS client costs no handshake.
       client
@@ -133,7 +146,12 @@ final class Listeners {
       client.pipeline().addLast(IncomingTls.handler(config.tls.context(), client));
     }
     SessionGroup group = Objects.requireNonNull(service.groups.get(client.eventLoop()));
-    client.pipeline().addLast(new ProxiedClient(group, client, toReplicas));
+    client
+        .pipeline()
+        .addLast(
+            purpose == Purpose.LINK
+                ? new LinkSession(service.link.orElseThrow(), client)
+                : new ProxiedClient(group, client, purpose == Purpose.REPLICAS));
   }
 
   private List<Runnable> closersOf(MasterService service) {

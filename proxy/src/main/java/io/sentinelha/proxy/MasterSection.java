@@ -32,6 +32,8 @@ final class MasterSection {
   final LongSetting waitReplicas = settings.add(LongSetting.of("wait-replicas", 0, 0, 100));
   final TextSetting unixSocket = settings.add(TextSetting.of("unixsocket", ""));
   final TextSetting unixMode = settings.add(TextSetting.fileMode("unixsocketperm"));
+  final SourceSection source = new SourceSection(settings);
+
   private final TextSetting onFailure =
       settings.add(TextSetting.oneOf("on-failure", "error", "error", "disconnect"));
   private final TextSetting onExecFailure =
@@ -39,9 +41,9 @@ final class MasterSection {
   private final TextSetting sentinels =
       settings.add(TextSetting.words("sentinels", "", MasterSection::checked));
   private final TextSetting sentinelUser = settings.add(TextSetting.of("sentinel-user", ""));
-  private final TextSetting sentinelPass = password("sentinel-pass");
+  private final TextSetting sentinelPass = password(settings, "sentinel-pass");
   private final TextSetting masterUser = settings.add(TextSetting.of("masteruser", ""));
-  private final TextSetting masterAuth = password("masterauth");
+  private final TextSetting masterAuth = password(settings, "masterauth");
 
   MasterSection(String name) {
     this.name = name;
@@ -51,7 +53,7 @@ final class MasterSection {
     return settings.add(LongSetting.of(directive, value, 0, 65535));
   }
 
-  private TextSetting password(String directive) {
+  static TextSetting password(Settings settings, String directive) {
     TextSetting setting = TextSetting.of(directive, "");
     settings.add(setting.secret());
     return setting;
@@ -61,12 +63,12 @@ final class MasterSection {
     return settings.add(LongSetting.time(directive, value, min, DAY_MILLIS, TimeUnit.MILLISECONDS));
   }
 
-  private static String checked(String addresses) {
+  static String checked(String addresses) {
     parse(addresses);
     return addresses;
   }
 
-  private static List<HostPort> parse(String addresses) {
+  static List<HostPort> parse(String addresses) {
     return Arrays.stream(addresses.split("[, ]+"))
         .filter(text -> !text.isEmpty())
         .map(HostPort::parse)
@@ -86,9 +88,15 @@ final class MasterSection {
   boolean overlaps(MasterSection other) {
     String socket = unixSocket.value();
     return (!socket.isEmpty() && socket.equals(other.unixSocket.value()))
-        || ports().stream()
+        || allPorts().stream()
             .map(LongSetting::value)
-            .anyMatch(port -> port != 0 && other.ports().stream().anyMatch(p -> p.value() == port));
+            .anyMatch(
+                port -> port != 0 && other.allPorts().stream().anyMatch(p -> p.value() == port));
+  }
+
+  /** Those of the clients, and those of the link. */
+  List<LongSetting> allPorts() {
+    return Stream.concat(ports().stream(), Stream.of(source.port, source.tlsPort)).toList();
   }
 
   /** The address by which supervisors show this proxy to operators. */
@@ -102,7 +110,7 @@ final class MasterSection {
 
   String describe() {
     String open =
-        Stream.<Setting>concat(ports().stream(), Stream.of(unixSocket))
+        Stream.<Setting>concat(allPorts().stream(), Stream.of(unixSocket))
             .filter(p -> !p.get().isEmpty() && !p.get().equals("0"))
             .map(p -> p.name() + " " + p.get())
             .collect(Collectors.joining(", "));
@@ -131,7 +139,7 @@ final class MasterSection {
     return login(masterUser, masterAuth);
   }
 
-  private static List<String> login(TextSetting user, TextSetting password) {
+  static List<String> login(TextSetting user, TextSetting password) {
     if (user.value().isEmpty() && password.value().isEmpty()) {
       return List.of();
     }

@@ -3,6 +3,7 @@ package io.sentinelha.proxy;
 import static java.util.Objects.requireNonNull;
 
 import io.netty.channel.EventLoop;
+import io.netty.handler.ssl.SslContext;
 import io.sentinelha.proxy.routing.Backend;
 import io.sentinelha.proxy.routing.HostPort;
 import io.sentinelha.proxy.routing.MasterRouter;
@@ -24,6 +25,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,6 +47,10 @@ final class MasterService {
   final SessionLimits limits;
   final ScriptRegistry scripts;
   final ConnectFailures connectFailures;
+
+  /** Empty without a source. */
+  final Optional<StandbyLink> link;
+
   final AtomicInteger clients = new AtomicInteger();
   final LongAdder requests = new LongAdder();
   final Map<EventLoop, SessionGroup> groups = new HashMap<>();
@@ -58,6 +64,7 @@ final class MasterService {
   private final Map<HostPort, SupervisorWatcher> watchers = new HashMap<>();
   private final Map<HostPort, ServerProbe> probes = new HashMap<>();
   private volatile long holdMillis;
+  private volatile boolean refusesClients;
   private Routes routes = Routes.NONE;
   private Optional<HostPort> master = Optional.empty();
   private int busyGroups;
@@ -76,7 +83,7 @@ final class MasterService {
     this.limits =
         new SessionLimits(
             () -> holdMillis,
-            connectFailures::recentProblem,
+            () -> refusesClients ? SessionLimits.STANDBY : connectFailures.recentProblem(),
             section.disconnectsOnFailure(),
             section.disconnectsOnFailedExec(),
             config.queryBufferLimit.value(),
@@ -92,6 +99,13 @@ final class MasterService {
                 configured.size()),
             resources.nowMillis());
     this.holdMillis = router.holdMillis();
+    this.link =
+        section.source.isConfigured()
+            ? Optional.of(new StandbyLink(resources, section, router::linkPermit))
+            : Optional.empty();
+    if (section.source.forwards.value()) {
+      router.forwardWhileStandby();
+    }
     for (Incident incident : Incident.values()) {
       incidents.put(incident, 0L);
     }
@@ -118,7 +132,8 @@ final class MasterService {
     long now = resources.nowMillis();
     List.copyOf(watchers.values()).forEach(watcher -> watcher.tick(now));
     List.copyOf(probes.values()).forEach(probe -> probe.tick(now));
-    update(unused -> {});
+    link.ifPresent(open -> open.tick(now, isStandby()));
+    update(unused -> link.flatMap(StandbyLink::sourceMaster).ifPresent(router::onSourceMaster));
   }
 
   void onSupervisorIdentified(HostPort address, String id) {
@@ -133,6 +148,8 @@ final class MasterService {
     long now = resources.nowMillis();
     router.tick(now);
     change.accept(router);
+    refusesClients = router.refusesClients();
+    link.ifPresent(open -> open.head = router.head());
     if (holdMillis != router.holdMillis()) {
       holdMillis = router.holdMillis();
       log.info(
@@ -231,6 +248,25 @@ final class MasterService {
             probe -> probe.unblock(server, clientId, accepted), () -> accepted.accept(false));
   }
 
+  boolean isStandby() {
+    return router.isStandby();
+  }
+
+  /** Whether this is the source's master, to which a standby forwards its clients. */
+  boolean isSource(HostPort server) {
+    return isMaster(server) && !router.head().equals(master);
+  }
+
+  /** Null without TLS. May be called on any thread. */
+  @Nullable SslContext tls(boolean ofSource) {
+    return ofSource ? section.source.tls() : resources.outgoingTls();
+  }
+
+  /** The AUTH command for the proxy's own connections to a server. */
+  List<String> login(boolean ofSource) {
+    return ofSource ? section.source.serverLogin() : section.serverLogin();
+  }
+
   boolean isHeld() {
     return routes.master.held();
   }
@@ -271,5 +307,6 @@ final class MasterService {
     closed = true;
     watchers.values().forEach(SupervisorWatcher::close);
     probes.values().forEach(ServerProbe::close);
+    link.ifPresent(StandbyLink::close);
   }
 }

@@ -101,7 +101,8 @@ public final class ProxyConfig {
   }
 
   boolean listensWithTls() {
-    return masters.stream().anyMatch(m -> m.tlsPort.value() + m.tlsReplicaPort.value() > 0);
+    return masters.stream()
+        .anyMatch(m -> m.tlsPort.value() + m.tlsReplicaPort.value() + m.source.tlsPort.value() > 0);
   }
 
   /** Libraries split the address at its colon, so they take no IPv6 address. */

@@ -193,6 +193,10 @@ final class ProxyConfigReader implements StatementReader.Listener {
     if (config.tlsReplication.value()) {
       attempt(config.tls::clientContext, source + "tls-replication: ", hostProblems);
     }
+    if (problems.isEmpty()) {
+      config.masters.forEach(
+          master -> attempt(master.source::refreshTls, source + "source-tls: ", hostProblems));
+    }
     attempt(this::checkLogDirectory, source + "logfile: ", hostProblems);
   }
 
@@ -233,7 +237,8 @@ final class ProxyConfigReader implements StatementReader.Listener {
       if (socket.isEmpty() && ports.stream().allMatch(port -> port.value() == 0)) {
         problems.add(subject + "all ports are 0: set port, tls-port or unixsocket");
       }
-      for (LongSetting port : ports) {
+      master.source.problems(master).forEach(problem -> problems.add(subject + problem));
+      for (LongSetting port : master.allPorts()) {
         String other = owners.put(port.value(), port.name() + " of master " + master.name);
         if (other != null && port.value() != 0) {
           problems.add(subject + port.name() + " " + port.value() + " is also the " + other);

@@ -11,6 +11,7 @@ import io.netty.channel.IoEventLoopGroup;
 import io.netty.channel.RecvByteBufAllocator;
 import io.netty.handler.ssl.SslContext;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.sentinelha.proxy.routing.HostPort;
 import io.sentinelha.proxy.session.BufferBudget;
 import io.sentinelha.resp.net.EventLoops;
 import io.sentinelha.resp.net.KeepAlive;
@@ -20,6 +21,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The threads, limits and identity that all masters of one proxy share. */
@@ -67,11 +69,28 @@ final class ProxyResources implements AutoCloseable {
     if (config.tlsReplication.value()) {
       outgoingTls = config.tls.clientContext();
     }
+    config.masters.forEach(master -> master.source.refreshTls());
+  }
+
+  /** For the group's own servers and supervisors; null without TLS. */
+  @Nullable SslContext outgoingTls() {
+    return outgoingTls;
+  }
+
+  /** Looks up a name, and continues on the loop. */
+  void resolve(HostPort address, EventLoop loop, Consumer<InetSocketAddress> then) {
+    resolver.execute(
+        () -> {
+          InetSocketAddress resolved = new InetSocketAddress(address.host(), address.port());
+          if (!loop.isShuttingDown()) {
+            loop.execute(() -> then.accept(resolved));
+          }
+        });
   }
 
   /** Connects to a server or a supervisor. */
-  ChannelFuture connect(EventLoop loop, InetSocketAddress address, ChannelHandler handler) {
-    SslContext tls = outgoingTls;
+  ChannelFuture connect(
+      EventLoop loop, InetSocketAddress address, @Nullable SslContext tls, ChannelHandler handler) {
     Bootstrap bootstrap = new Bootstrap();
     keepAlive(bootstrap::option);
     return bootstrap

@@ -8,6 +8,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.ssl.SslContext;
 import io.sentinelha.proxy.session.InternalCommand;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -49,9 +50,9 @@ final class ScriptLoader extends ChannelInboundHandlerAdapter {
   }
 
   /** Calls {@code then} once, in a later task. */
-  void start(InetSocketAddress server, Consumer<Outcome> then) {
+  void start(InetSocketAddress server, @Nullable SslContext tls, Consumer<Outcome> then) {
     progressAt = resources.nowMillis();
-    ChannelFuture attempt = resources.connect(resources.control, server, this);
+    ChannelFuture attempt = resources.connect(resources.control, server, tls, this);
     channel = attempt.channel();
     attempt.addListener(
         connected -> {

@@ -68,7 +68,9 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Ups
     if (replicaPort) {
       group.balancer.onOpened(backend);
     }
-    ChannelFuture attempt = group.resources.connect(group.loop, backend.socket(), this);
+    ChannelFuture attempt =
+        group.resources.connect(
+            group.loop, backend.socket(), group.service.tls(backend.isSource()), this);
     channel = attempt.channel();
     attempt.addListener(
         done ->
@@ -148,7 +150,7 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Ups
     if (barrier != null) {
       traits.add(Trait.CONFIRMS_WRITES);
     }
-    if (group.resources.config.tlsReplication.value()) {
+    if (group.service.tls(backend.isSource()) != null) {
       traits.add(Trait.SAW_CERTIFICATE);
     }
     if (!toMaster && group.isReadOnly(backend)) {

@@ -39,6 +39,7 @@ final class ServerProbe implements AdminConnection.Listener {
   private final MasterService service;
   private final HostPort address;
   private final boolean isMaster;
+  private final boolean isSource;
   private final RepeatedWarning unreachable = new RepeatedWarning();
   private final RepeatedWarning refused = new RepeatedWarning();
   private final Queue<Consumer<Boolean>> unblocking = new ArrayDeque<>();
@@ -58,6 +59,7 @@ final class ServerProbe implements AdminConnection.Listener {
     this.service = service;
     this.address = address;
     this.isMaster = isMaster;
+    this.isSource = service.isSource(address);
     this.scripts = new ServerScripts(resources, service, isMaster);
   }
 
@@ -82,7 +84,7 @@ final class ServerProbe implements AdminConnection.Listener {
   }
 
   void tick(long now) {
-    if (connection != null && backend != null && !login.equals(service.section.serverLogin())) {
+    if (connection != null && backend != null && !login.equals(service.login(isSource))) {
       described = null;
       scripts.loadAgain();
       logIn();
@@ -92,7 +94,7 @@ final class ServerProbe implements AdminConnection.Listener {
       connection.checkTimeout(service.section.serverTimeout.value());
     }
     if (now >= dueAt && connection == null) {
-      connection = new AdminConnection(resources, resources.control, this);
+      connection = new AdminConnection(resources, resources.control, this, service.tls(isSource));
       connection.open(address);
     } else if (now >= dueAt && backend != null && !probing) {
       probe(backend);
@@ -110,7 +112,8 @@ final class ServerProbe implements AdminConnection.Listener {
           Backend found =
               isError(reply) && lastBackend != null && lastBackend.socket().equals(remote)
                   ? lastBackend
-                  : new Backend(remote, RespClient.info(reply).getOrDefault("run_id", ""));
+                  : new Backend(
+                      remote, RespClient.info(reply).getOrDefault("run_id", ""), isSource);
           backend = found;
           lastBackend = found;
           probe(found);
@@ -118,7 +121,7 @@ final class ServerProbe implements AdminConnection.Listener {
   }
 
   private void logIn() {
-    login = service.section.serverLogin();
+    login = service.login(isSource);
     if (!login.isEmpty()) {
       call(login, reply -> {});
     }
@@ -174,7 +177,9 @@ final class ServerProbe implements AdminConnection.Listener {
     probing = false;
     dueAt =
         resources.nowMillis()
-            + (isMaster && (isReplica || !ready || lacksReplicas) ? AWAITED_MILLIS : PROBE_MILLIS);
+            + (isMaster && !service.isStandby() && (isReplica || !ready || lacksReplicas)
+                ? AWAITED_MILLIS
+                : PROBE_MILLIS);
     ServerReport report =
         new ServerReport(
             server,
@@ -245,10 +250,11 @@ final class ServerProbe implements AdminConnection.Listener {
         && List.of("NOAUTH", "NOPERM", "WRONGPASS").contains(error.code())) {
       refused.warn(
           "Server {} answers the proxy's own {} with {}. Without it, scripts are lost in a switch"
-              + " and replicas are not used: check masteruser and masterauth",
+              + " and replicas are not used: check {}",
           address,
           command,
-          error.code());
+          error.code(),
+          isSource ? "source-user and source-pass" : "masteruser and masterauth");
     }
   }
 

@@ -56,10 +56,11 @@ final class ServerScripts {
       loaded = after;
       return;
     }
-    ScriptLoader started = new ScriptLoader(resources, service.section.serverLogin(), missing);
+    ScriptLoader started = new ScriptLoader(resources, service.login(server.isSource()), missing);
     loader = started;
     started.start(
         server.socket(),
+        service.tls(server.isSource()),
         outcome -> {
           if (started.equals(loader)) {
             finish(server, outcome, after);

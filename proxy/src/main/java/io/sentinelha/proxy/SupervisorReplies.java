@@ -5,10 +5,12 @@ import static io.sentinelha.resp.client.RespClient.text;
 
 import io.sentinelha.proxy.routing.HostPort;
 import io.sentinelha.proxy.routing.SupervisorReport;
+import io.sentinelha.quorum.standby.RoleReport;
 import io.sentinelha.resp.RespValue;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -29,7 +31,13 @@ final class SupervisorReplies {
         number(reply, "config-epoch"),
         number(reply, "hold-id"),
         number(reply, "hold-ms"),
-        replicas);
+        replicas,
+        find(reply, "role")
+            .map(
+                role ->
+                    RoleReport.parse(text(role))
+                        .orElseThrow(() -> new IllegalArgumentException("the role is malformed")))
+            .orElse(RoleReport.NONE));
   }
 
   /**
@@ -74,14 +82,21 @@ final class SupervisorReplies {
   }
 
   private static RespValue field(RespValue value, String name) {
-    if (value instanceof RespValue.MapValue map) {
-      for (RespValue.Pair pair : map.pairs()) {
-        if (text(pair.key()).equals(name)) {
-          return pair.value();
-        }
-      }
-    }
-    throw new IllegalArgumentException(
-        value instanceof RespValue.ErrorReply error ? error.message() : "the reply has no " + name);
+    return find(value, name)
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    value instanceof RespValue.ErrorReply error
+                        ? error.message()
+                        : "the reply has no " + name));
+  }
+
+  private static Optional<RespValue> find(RespValue value, String name) {
+    return value instanceof RespValue.MapValue map
+        ? map.pairs().stream()
+            .filter(pair -> text(pair.key()).equals(name))
+            .map(RespValue.Pair::value)
+            .findFirst()
+        : Optional.empty();
   }
 }

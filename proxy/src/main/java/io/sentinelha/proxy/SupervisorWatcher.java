@@ -25,7 +25,13 @@ final class SupervisorWatcher implements AdminConnection.Listener {
   private static final long RETRY_MILLIS = 500;
   private static final long TIMEOUT_MILLIS = 3_000;
   private static final List<String> EVENTS =
-      List.of("+switch-master", "+promoted-slave", "+proxy-hold", "+proxy-move", "-proxy-hold");
+      List.of(
+          "+switch-master",
+          "+promoted-slave",
+          "+proxy-hold",
+          "+proxy-move",
+          "-proxy-hold",
+          "+group-role");
 
   private final ProxyResources resources;
   private final MasterService service;
@@ -179,6 +185,7 @@ final class SupervisorWatcher implements AdminConnection.Listener {
     if (now >= peersDueAt) {
       peersDueAt = now + REPORT_MILLIS;
       call(List.of("SENTINEL", "SENTINELS", name), r -> peers = SupervisorReplies.addresses(r));
+      service.link.filter(any -> registers).ifPresent(this::reportLink);
       if (service.section.holdTimeout.isDefault()) {
         call(List.of("SENTINEL", "MASTER", name), this::onMasterSettings);
       }
@@ -188,6 +195,14 @@ final class SupervisorWatcher implements AdminConnection.Listener {
     if (askAgain) {
       ask();
     }
+  }
+
+  private void reportLink(StandbyLink link) {
+    List<String> report = new ArrayList<>(List.of("SENTINEL", "PROXY", "LINK", name, resources.id));
+    link.status()
+        .fields()
+        .forEach((field, value) -> report.addAll(List.of(field, value.replaceAll("[^ -~]", "?"))));
+    call(report, reply -> {});
   }
 
   private void onMasterSettings(RespValue reply) {

@@ -18,7 +18,7 @@ final class ArchitectureTest {
           .importPackages("io.sentinelha.proxy");
 
   @Test
-  void moduleDependsOnlyOnRespNettyAndSlf4j() {
+  void moduleDependsOnlyOnRespQuorumNettyAndSlf4j() {
     assertUses(
         "io.sentinelha.proxy..",
         "java..",
@@ -27,6 +27,8 @@ final class ArchitectureTest {
         "io.netty..",
         "org.slf4j..",
         "io.sentinelha.resp..",
+        "io.sentinelha.quorum.standby",
+        "io.sentinelha.quorum.view",
         "io.sentinelha.proxy..");
   }
 
@@ -46,8 +48,15 @@ final class ArchitectureTest {
   }
 
   @Test
-  void routingUsesOnlyTheJdk() {
-    assertUses(ROUTING, ROUTING, "java.lang..", "java.util..", "java.net", "org.jspecify..");
+  void routingUsesOnlyTheJdkAndTheRulesOfAStandby() {
+    assertUses(
+        ROUTING,
+        ROUTING,
+        "java.lang..",
+        "java.util..",
+        "java.net",
+        "org.jspecify..",
+        "io.sentinelha.quorum.standby");
   }
 
   @Test

@@ -50,7 +50,7 @@ final class ArchitectureTest {
         .whereLayer("resp")
         .mayOnlyBeAccessedByLayers("cli", "group", "core", "server", "proxy")
         .whereLayer("quorum")
-        .mayOnlyBeAccessedByLayers("metrics", "core", "server")
+        .mayOnlyBeAccessedByLayers("cli", "metrics", "core", "server", "proxy")
         .check(OURS);
   }
 

@@ -1,6 +1,7 @@
 package io.sentinelha.proxy.routing;
 
 import io.sentinelha.proxy.routing.SessionRoute.Use;
+import io.sentinelha.quorum.standby.LinkPermit;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -60,7 +61,19 @@ public final class MasterRouter {
   private final Map<HostPort, Hold> holds = new HashMap<>();
   private final Map<HostPort, Server> servers = new HashMap<>();
   private Map<HostPort, String> replicas = Map.of();
+  private final RoleTracker roles = new RoleTracker();
+
+  /** The master that the supervisors name. */
+  private @Nullable HostPort head;
+
+  /** The master of a standby's source. */
+  private @Nullable HostPort source;
+
+  private boolean forwards;
+
+  /** Where the master port leads: to the head, unless a standby forwards its clients. */
   private @Nullable HostPort master;
+
   private long epoch = -1;
   private @Nullable Backend former;
   private @Nullable Backend promoted;
@@ -92,9 +105,17 @@ public final class MasterRouter {
 
   public void onSupervisor(HostPort from, SupervisorReport report) {
     reports.put(from, report);
-    if (report.epoch() > epoch || isEpochReset(report)) {
-      moveTo(report.master(), report.epoch());
+    boolean wasStandby = isStandby();
+    roles.onReport(from, report.role(), reachesMajority(), now);
+    if (wasStandby != isStandby()) {
+      availableAt = now;
+      replicasAwaitedUntil = now + REPLICAS_MILLIS;
     }
+    if (report.epoch() > epoch || isEpochReset(report)) {
+      epoch = report.epoch();
+      head = report.master();
+    }
+    follow();
     if (report.epoch() == epoch) {
       Map<HostPort, String> known = new HashMap<>();
       reports.values().stream()
@@ -109,6 +130,33 @@ public final class MasterRouter {
       long until = Math.min(now + report.holdMillis(), since + holdMillis());
       holds.put(from, new Hold(report.holdId(), since, until));
     }
+  }
+
+  public void forwardWhileStandby() {
+    forwards = true;
+  }
+
+  public void onSourceMaster(HostPort address) {
+    source = address;
+    follow();
+  }
+
+  public boolean isStandby() {
+    return roles.isStandby();
+  }
+
+  /** Whether the master port has nowhere to go, however long its clients wait. */
+  public boolean refusesClients() {
+    return isStandby() && !forwards;
+  }
+
+  /** Empty unless the link may be open. */
+  public Optional<LinkPermit> linkPermit() {
+    return roles.permit(supervisorIds, Math.max(policy.supervisors, knownSupervisors), now);
+  }
+
+  private boolean reachesMajority() {
+    return reachableSupervisors() > Math.max(policy.supervisors, knownSupervisors) / 2;
   }
 
   private static String anyZone(String first, String second) {
@@ -128,6 +176,7 @@ public final class MasterRouter {
   /** Its hold lasts until the lease ends: the master may still be paused. */
   public void onSupervisorLost(HostPort supervisor) {
     reports.remove(supervisor);
+    roles.onLost(supervisor);
     supervisorIds.remove(supervisor);
     downAfters.remove(supervisor);
   }
@@ -149,10 +198,10 @@ public final class MasterRouter {
    * unusable.
    */
   private boolean isEpochReset(SupervisorReport report) {
-    return reachableSupervisors() > Math.max(policy.supervisors, knownSupervisors) / 2
+    return reachesMajority()
         && reports.values().stream()
             .allMatch(r -> r.epoch() == report.epoch() && r.master().equals(report.master()))
-        && (report.master().equals(master) || isMasterKnownBad());
+        && (report.master().equals(head) || isStandby() || isMasterKnownBad());
   }
 
   private boolean isMasterKnownBad() {
@@ -160,9 +209,9 @@ public final class MasterRouter {
     return server == null ? now >= formerUntil : isSilent(server) || server.report.isReplica();
   }
 
-  private void moveTo(HostPort next, long nextEpoch) {
-    epoch = nextEpoch;
-    if (next.equals(master)) {
+  private void follow() {
+    HostPort next = isStandby() && forwards && source != null ? source : head;
+    if (next == null || next.equals(master)) {
       return;
     }
     // After an unplanned switch, whatever the former master still acknowledges is lost.
@@ -183,8 +232,12 @@ public final class MasterRouter {
     server.report = report;
     server.connected = true;
     server.heardAt = now;
-    if (address.equals(master)) {
-      freshness.onMaster(report, now);
+    if (address.equals(head)) {
+      // A standby's readers get its newest data, whether or not the source is reachable.
+      if (isStandby() || !report.isReplica()) {
+        freshness.onMaster(report, now);
+      }
+      server.freshAt = isStandby() ? now : Long.MIN_VALUE;
     } else {
       freshness.freshAt(report).ifPresent(time -> server.freshAt = time);
     }
@@ -202,6 +255,11 @@ public final class MasterRouter {
     return Optional.ofNullable(master);
   }
 
+  /** The master that the supervisors name, even while the clients go to a source. */
+  public Optional<HostPort> head() {
+    return Optional.ofNullable(head);
+  }
+
   /** The config epoch of {@link #master}; -1 until one is known. */
   public long epoch() {
     return epoch;
@@ -216,8 +274,18 @@ public final class MasterRouter {
   }
 
   public Set<HostPort> serversToProbe() {
-    Set<HostPort> all = new HashSet<>(policy.maxLagMillis > 0 ? replicas.keySet() : Set.of());
+    Set<HostPort> all = new HashSet<>(policy.maxLagMillis > 0 ? readable() : Set.of());
     master().ifPresent(all::add);
+    return all;
+  }
+
+  /** A standby's head serves reads like any replica. */
+  private Set<HostPort> readable() {
+    if (!isStandby() || head == null) {
+      return replicas.keySet();
+    }
+    Set<HostPort> all = new HashSet<>(replicas.keySet());
+    all.add(head);
     return all;
   }
 
@@ -249,15 +317,19 @@ public final class MasterRouter {
       boolean awaitsReplicas = server.report.lacksReplicas() && now < replicasAwaitedUntil;
       Use ready = awaitsReplicas ? Use.SUBSCRIBERS_ONLY : Use.OPEN;
       Use use = takesConnections(server) ? ready : Use.KEEP;
-      uses.put(server.report.backend(), server.report.isReplica() ? Use.LEAVE : use);
+      boolean isStandbyHead = isStandby() && Objects.equals(master, head);
+      uses.put(
+          server.report.backend(), server.report.isReplica() || isStandbyHead ? Use.LEAVE : use);
     }
-    boolean overdue = !uses.containsValue(Use.OPEN) && now - availableAt >= holdMillis();
+    boolean overdue =
+        (refusesClients() && !isHeld())
+            || (!uses.containsValue(Use.OPEN) && now - availableAt >= holdMillis());
     return new SessionRoute(uses, isHeld(), true, overdue);
   }
 
   /** The fresh replicas of the proxy's zone, or else all fresh replicas, or else the master. */
   public SessionRoute replicaRoute() {
-    List<HostPort> fresh = replicas.keySet().stream().filter(this::isUsableReplica).toList();
+    List<HostPort> fresh = readable().stream().filter(this::isUsableReplica).toList();
     List<HostPort> near =
         fresh.stream()
             .filter(r -> !policy.zone.isEmpty() && policy.zone.equals(replicas.get(r)))
@@ -297,7 +369,7 @@ public final class MasterRouter {
   private boolean isUsableReplica(HostPort address) {
     Server server = servers.get(address);
     return server != null
-        && !address.equals(master)
+        && (address.equals(head) ? isStandby() : !address.equals(master))
         && !isSilent(server)
         && !isStalled(server)
         && takesConnections(server)

@@ -19,7 +19,7 @@ final class ReplicaFreshness {
   }
 
   void onMaster(ServerReport report, long now) {
-    if (!report.replicationId().isEmpty() && !report.isReplica()) {
+    if (!report.replicationId().isEmpty()) {
       newestFirst.addFirst(new Sample(now, report.replicationId(), report.offset()));
       newestFirst.removeIf(sample -> now - sample.time > windowMillis);
     }

@@ -1,5 +1,6 @@
 package io.sentinelha.proxy.routing;
 
+import io.sentinelha.quorum.standby.RoleReport;
 import java.util.Map;
 
 /**
@@ -10,10 +11,22 @@ import java.util.Map;
  * @param replicas the zone of each replica, empty where it is unknown
  */
 public record SupervisorReport(
-    HostPort master, long epoch, long holdId, long holdMillis, Map<HostPort, String> replicas) {
+    HostPort master,
+    long epoch,
+    long holdId,
+    long holdMillis,
+    Map<HostPort, String> replicas,
+    RoleReport role) {
+
+  /** About a group that has never been a standby. */
+  public SupervisorReport(
+      HostPort master, long epoch, long holdId, long holdMillis, Map<HostPort, String> replicas) {
+    this(master, epoch, holdId, holdMillis, replicas, RoleReport.NONE);
+  }
 
   /** A lease counts from the request, or a proxy that was frozen would obey an ended hold. */
   public SupervisorReport agedBy(long millis) {
-    return new SupervisorReport(master, epoch, holdId, holdMillis - millis, replicas);
+    return new SupervisorReport(
+        master, epoch, holdId, holdMillis - millis, replicas, role.agedBy(millis));
   }
 }

@@ -39,6 +39,10 @@ final class ProxyReplies {
 
   /** {@link #NO_SERVER}, with the reason if the proxy has tried to connect. */
   static String noServer(String connectProblem) {
+    if (connectProblem.equals(SessionLimits.STANDBY)) {
+      return error(
+          "MASTERDOWN This group is a standby, so the command was not executed. Use the primary group, or replica-port for reads");
+    }
     return connectProblem.isEmpty()
         ? NO_SERVER
         : NO_SERVER.strip() + ". Connecting fails: " + connectProblem + "\r\n";

@@ -24,6 +24,9 @@ public record SessionLimits(
     long maxRequestBytes,
     BufferBudget budget) {
 
+  /** In place of a connect problem: the group is a standby, which has no master for clients. */
+  public static final String STANDBY = "standby";
+
   /** Whether the failure of such a request ends the session. */
   boolean disconnectsOn(CommandKind failed) {
     return disconnectsOnFailure || (disconnectsOnFailedExec && failed == CommandKind.EXEC);

@@ -1,0 +1,250 @@
+package io.sentinelha.proxy;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.netty.handler.codec.ByteToMessageDecoder;
+import io.sentinelha.quorum.standby.LinkStatus.State;
+import io.sentinelha.quorum.standby.SyncVerdict;
+import io.sentinelha.quorum.view.Position;
+import io.sentinelha.resp.Args;
+import io.sentinelha.resp.ProtocolException;
+import io.sentinelha.resp.RequestReader;
+import io.sentinelha.resp.net.TcpListeners;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One node's connection to the link, on an I/O thread. It answers the replication handshake in the
+ * source's place, and then relays what a {@link SourceFeed} receives.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // Every failure closes the channel.
+final class LinkSession extends ByteToMessageDecoder {
+
+  private static final int MAX_REQUEST_BYTES = 16 << 10;
+  private static final int MAX_HANDSHAKE_REQUESTS = 16;
+  private static final long HANDSHAKE_SECONDS = 20;
+
+  /** What the node has acknowledged; -1 until its sync is complete. */
+  volatile long acknowledged = -1;
+
+  /** The replication ID of the stream; empty until the source has accepted PSYNC. */
+  volatile String history = "";
+
+  volatile long receivedAt;
+
+  private final StandbyLink link;
+  private final Channel node;
+
+  /** What the source may know of the node: all else would make it discover or count the node. */
+  private final List<List<String>> capabilities = new ArrayList<>();
+
+  private volatile Optional<String> server = Optional.empty();
+  private List<String> login = List.of();
+  private List<String> psync = List.of();
+  private @Nullable SourceFeed feed;
+  private int requests;
+
+  LinkSession(StandbyLink link, Channel node) {
+    this.link = link;
+    this.node = node;
+    link.sessions.add(this);
+    node.closeFuture().addListener(closed -> onClosed());
+    node.eventLoop()
+        .schedule(
+            () -> {
+              if (feed == null) {
+                node.close();
+              }
+            },
+            HANDSHAKE_SECONDS,
+            TimeUnit.SECONDS);
+  }
+
+  /** The source's server that it uses. */
+  Optional<String> server() {
+    return server;
+  }
+
+  boolean isRelaying() {
+    return !history.isEmpty();
+  }
+
+  @Override
+  protected void decode(ChannelHandlerContext ctx, ByteBuf in, List<Object> out)
+      throws ProtocolException {
+    byte[] bytes = ByteBufUtil.getBytes(in);
+    RequestReader reader = new RequestReader();
+    int at = 0;
+    for (int end; (end = reader.read(bytes, at, bytes.length, MAX_REQUEST_BYTES, false)) >= 0; ) {
+      Args args = reader.args();
+      List<String> words = new ArrayList<>();
+      for (int i = 0; i < args.count(); i++) {
+        words.add(new String(args.bytes(i), ISO_8859_1));
+      }
+      at = end;
+      if (psync.isEmpty()) {
+        shakeHands(words);
+      } else if (feed != null && isRelaying()) {
+        acknowledge(feed, words);
+      }
+    }
+    in.skipBytes(at);
+  }
+
+  private void shakeHands(List<String> words) {
+    if (++requests > MAX_HANDSHAKE_REQUESTS) {
+      node.close();
+      return;
+    }
+    switch (words.isEmpty() ? "" : words.get(0).toLowerCase(Locale.ROOT)) {
+      case "" -> {}
+      case "ping" -> reply("+PONG");
+      case "auth" -> {
+        login = words; // Checked before the sync.
+        reply("+OK");
+      }
+      case "replconf" -> {
+        keepCapabilities(words);
+        reply("+OK");
+      }
+      case "psync" -> begin(words);
+      default -> {
+        reply("-ERR This is a standby-port, which serves only the PSYNC of the group's nodes");
+        node.close();
+      }
+    }
+  }
+
+  private void keepCapabilities(List<String> words) {
+    for (int i = 1; i + 1 < words.size(); i += 2) {
+      String option = (words.get(i) + " " + words.get(i + 1)).toLowerCase(Locale.ROOT);
+      if (option.matches("capa (eof|psync2)|version [\\d.]+")) {
+        capabilities.add(List.of("REPLCONF", words.get(i), words.get(i + 1)));
+      }
+    }
+  }
+
+  private void begin(List<String> words) {
+    if (words.size() != 3 || !(words.get(1) + words.get(2)).matches("\\?-1|\\w{40}\\d{1,18}")) {
+      refuse("PSYNC needs a replication ID and an offset");
+      return;
+    }
+    psync = List.of("PSYNC", words.get(1), words.get(2));
+    Optional<Position> position =
+        words.get(1).equals("?")
+            ? Optional.empty()
+            : Optional.of(new Position(words.get(1), Long.parseLong(words.get(2)) - 1));
+    new LoginCheck(link, node.eventLoop(), login)
+        .run(
+            problem -> {
+              if (problem.isPresent()) {
+                fail(problem.get());
+              } else {
+                toControl(() -> link.request(this, position));
+              }
+            });
+  }
+
+  /** May be called on any thread. */
+  void connect(SyncVerdict.Allowed verdict) {
+    receivedAt = link.resources.nowMillis();
+    server = Optional.of(verdict.server().address());
+    node.eventLoop()
+        .execute(
+            () -> {
+              if (node.isActive()) {
+                feed = new SourceFeed(this, link, node, verdict);
+                feed.open(capabilities, psync);
+              }
+            });
+  }
+
+  /** The source has accepted PSYNC. */
+  void onRelaying(String replicationId, boolean isFullSync) {
+    history = replicationId;
+    String from = server.orElse("");
+    toControl(() -> link.onRelaying(from, isFullSync));
+  }
+
+  /** While a node loads a snapshot, it sends empty lines instead of acknowledgements. */
+  private void acknowledge(SourceFeed to, List<String> words) {
+    if (words.isEmpty()) {
+      to.keepAlive();
+    } else if (words.size() >= 3
+        && words.get(1).equalsIgnoreCase("ack")
+        && words.get(2).matches("\\d{1,18}")) {
+      acknowledged = Long.parseLong(words.get(2));
+      to.acknowledge();
+    }
+  }
+
+  /** Ends the session and reports why. May be called on any thread. */
+  void fail(String reason) {
+    toControl(() -> link.note(State.WAITING, reason));
+    refuse(reason);
+  }
+
+  /** Ends the session. May be called on any thread. */
+  void refuse(String reason) {
+    server = Optional.empty();
+    node.eventLoop()
+        .execute(
+            () -> {
+              if (!isRelaying()) {
+                // After any other error, Redis would forget its position, and need a full sync.
+                reply("-NOMASTERLINK " + reason.replaceAll("\\p{Cntrl}", " "));
+              }
+              node.close();
+            });
+  }
+
+  private void reply(String line) {
+    node.writeAndFlush(Unpooled.copiedBuffer(line + "\r\n", ISO_8859_1));
+  }
+
+  private void toControl(Runnable task) {
+    if (!link.resources.control.isShuttingDown()) {
+      link.resources.control.execute(task);
+    }
+  }
+
+  @Override
+  public void channelWritabilityChanged(ChannelHandlerContext ctx) {
+    if (feed != null) {
+      feed.setReading(node.isWritable());
+    }
+  }
+
+  @Override
+  public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
+    if (event instanceof ChannelInputShutdownEvent) {
+      node.close();
+    }
+  }
+
+  @Override
+  public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+    fail(
+        "the connection from "
+            + ClientEntry.text(node.remoteAddress()).replaceAll(":\\d+$", "")
+            + " failed: "
+            + TcpListeners.reason(cause));
+  }
+
+  private void onClosed() {
+    link.sessions.remove(this);
+    if (feed != null) {
+      feed.close();
+    }
+  }
+}

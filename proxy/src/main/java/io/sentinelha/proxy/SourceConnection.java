@@ -1,0 +1,124 @@
+package io.sentinelha.proxy;
+
+import io.sentinelha.proxy.routing.HostPort;
+import io.sentinelha.resp.RespValue;
+import java.net.InetSocketAddress;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A connection for questions to one server or Sentinel of the source, on the control thread. After
+ * a failure it gives no answers until it has logged in again, so that a dead peer delays no survey.
+ */
+final class SourceConnection implements AdminConnection.Listener {
+
+  private static final long TIMEOUT_MILLIS = 3_000;
+  private static final long RETRY_MILLIS = 500;
+
+  private final ProxyResources resources;
+  private final SourceSection section;
+  private final HostPort address;
+  private final Supplier<List<String>> login;
+  private final Queue<CompletableFuture<Optional<RespValue>>> pending = new ArrayDeque<>();
+
+  /** Whether the first attempt to connect has succeeded. */
+  private final CompletableFuture<Boolean> firstAttempt = new CompletableFuture<>();
+
+  private @Nullable AdminConnection connection;
+  private boolean isReady;
+  private long retryAt;
+  private String problem = "";
+
+  SourceConnection(
+      ProxyResources resources,
+      SourceSection section,
+      HostPort address,
+      Supplier<List<String>> login) {
+    this.resources = resources;
+    this.section = section;
+    this.address = address;
+    this.login = login;
+  }
+
+  /** Why it gives no answers. */
+  String problem() {
+    return address + ": " + problem;
+  }
+
+  /** The reply; empty if there is no connection, or the reply is an error. */
+  CompletableFuture<Optional<RespValue>> ask(String... command) {
+    if (connection == null && resources.nowMillis() >= retryAt) {
+      connection = new AdminConnection(resources, resources.control, this, section.tls());
+      connection.open(address);
+    }
+    return firstAttempt.thenCompose(any -> send(List.of(command)));
+  }
+
+  private CompletableFuture<Optional<RespValue>> send(List<String> command) {
+    if (connection == null || !isReady) {
+      return CompletableFuture.completedFuture(Optional.empty());
+    }
+    CompletableFuture<Optional<RespValue>> answer = new CompletableFuture<>();
+    pending.add(answer);
+    connection.call(
+        command,
+        reply -> {
+          pending.remove();
+          if (reply instanceof RespValue.ErrorReply error) {
+            problem = "it answers " + command.get(0) + " with " + error.message();
+            answer.complete(Optional.empty());
+          } else {
+            answer.complete(Optional.of(reply));
+          }
+        });
+    return answer;
+  }
+
+  void tick() {
+    if (connection != null) {
+      connection.checkTimeout(TIMEOUT_MILLIS);
+    }
+  }
+
+  @Override
+  public void onOpened(InetSocketAddress remote) {
+    List<String> auth = login.get();
+    AdminConnection opened = connection;
+    if (opened != null) {
+      opened.call(
+          auth.isEmpty() ? List.of("PING") : auth,
+          reply -> {
+            if (reply instanceof RespValue.ErrorReply error
+                && (!auth.isEmpty() || error.code().equals("NOAUTH"))) {
+              opened.fail("it refuses the login with " + error.code());
+            } else {
+              isReady = true;
+              firstAttempt.complete(true);
+            }
+          });
+    }
+  }
+
+  @Override
+  public void onClosed(String reason) {
+    problem = reason;
+    connection = null;
+    isReady = false;
+    retryAt = resources.nowMillis() + RETRY_MILLIS;
+    List<CompletableFuture<Optional<RespValue>>> unanswered = List.copyOf(pending);
+    pending.clear();
+    unanswered.forEach(answer -> answer.complete(Optional.empty()));
+    firstAttempt.complete(false);
+  }
+
+  void close() {
+    if (connection != null) {
+      connection.close();
+    }
+  }
+}

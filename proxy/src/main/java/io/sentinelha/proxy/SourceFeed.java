@@ -1,0 +1,215 @@
+package io.sentinelha.proxy;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.sentinelha.proxy.routing.HostPort;
+import io.sentinelha.proxy.session.InternalCommand;
+import io.sentinelha.quorum.standby.SyncVerdict;
+import io.sentinelha.quorum.view.Position;
+import io.sentinelha.resp.net.TcpListeners;
+import java.net.InetSocketAddress;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The link's replication connection to a server of the source, on the thread of its {@link
+ * LinkSession}. It reads only while the node keeps up, so a full sync takes little memory.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // Every failure ends the session.
+final class SourceFeed extends ChannelInboundHandlerAdapter {
+
+  private static final int MAX_LINE = 500;
+
+  /** Sentinels ignore a replica with this port. */
+  private static final List<String> NO_PORT = List.of("REPLCONF", "listening-port", "-1");
+
+  /** With offset 0, the standby never counts for the source's WAIT. */
+  private static final List<String> ACK = List.of("REPLCONF", "ACK", "0");
+
+  private final LinkSession session;
+  private final StandbyLink link;
+  private final Channel node;
+  private final SyncVerdict.Allowed verdict;
+  private final Deque<List<String>> handshake = new ArrayDeque<>();
+  private final StringBuilder line = new StringBuilder();
+  private @Nullable Channel channel;
+  private @Nullable ReplicationStream stream;
+  private boolean isClosed;
+
+  SourceFeed(LinkSession session, StandbyLink link, Channel node, SyncVerdict.Allowed verdict) {
+    this.session = session;
+    this.link = link;
+    this.node = node;
+    this.verdict = verdict;
+  }
+
+  void open(List<List<String>> capabilities, List<String> psync) {
+    if (!link.source.serverLogin().isEmpty()) {
+      handshake.add(link.source.serverLogin());
+    }
+    handshake.add(NO_PORT);
+    handshake.addAll(capabilities);
+    handshake.add(psync);
+    link.resources.resolve(
+        HostPort.parse(verdict.server().address()), node.eventLoop(), this::connect);
+  }
+
+  private void connect(InetSocketAddress address) {
+    if (address.isUnresolved()) {
+      fail("its name cannot be resolved");
+    } else if (!isClosed) {
+      ChannelFuture attempt =
+          link.resources.connect(node.eventLoop(), address, link.source.tls(), this);
+      channel = attempt.channel();
+      attempt.addListener(
+          done -> {
+            if (!done.isSuccess()) {
+              fail(TcpListeners.reason(done.cause()));
+            }
+          });
+    }
+  }
+
+  @Override
+  public void channelActive(ChannelHandlerContext ctx) {
+    channel = ctx.channel();
+    send(handshake.element());
+  }
+
+  @Override
+  public void channelRead(ChannelHandlerContext ctx, Object message) {
+    ByteBuf data = (ByteBuf) message;
+    session.receivedAt = link.resources.nowMillis();
+    try {
+      while (stream == null && !isClosed && data.isReadable()) {
+        readReply((char) data.readUnsignedByte());
+      }
+      if (stream != null && !isClosed) {
+        stream.process(data);
+        node.write(data.retain(), node.voidPromise());
+        setReading(node.isWritable());
+      }
+    } finally {
+      data.release();
+    }
+  }
+
+  @Override
+  public void channelReadComplete(ChannelHandlerContext ctx) {
+    node.flush();
+  }
+
+  private void readReply(char next) {
+    if (next != '\n') {
+      if (next != '\r' && line.length() < MAX_LINE) {
+        line.append(next);
+      }
+    } else if (line.isEmpty()) {
+      toNode("\n"); // The source is preparing a snapshot.
+    } else {
+      String reply = line.toString();
+      line.setLength(0);
+      onReply(handshake.remove(), reply);
+    }
+  }
+
+  private void onReply(List<String> request, String reply) {
+    if (handshake.isEmpty()) {
+      onPsyncReply(reply);
+      return;
+    }
+    if (reply.startsWith("-") && request.equals(NO_PORT)) {
+      handshake.addFirst(List.of("REPLCONF", "listening-port", "0"));
+    } else if (reply.startsWith("-") && !request.get(1).equalsIgnoreCase("version")) {
+      fail(
+          "it answers "
+              + request.get(0)
+              + " with "
+              + reply.substring(1).split(" ", 2)[0]
+              + ". Check source-user and source-pass, and allow them REPLCONF and PSYNC");
+      return;
+    }
+    send(handshake.element());
+  }
+
+  private void onPsyncReply(String reply) {
+    String[] words = reply.split(" ", -1);
+    boolean isFull = reply.matches("\\+FULLRESYNC \\w+ \\d{1,18}");
+    if (!isFull && !words[0].equals("+CONTINUE")) {
+      fail("it answers PSYNC with " + reply.substring(1));
+    } else if (isFull
+        && !verdict.admitsSnapshot(new Position(words[1], Long.parseLong(words[2])))) {
+      fail("its data has changed since the link checked it");
+    } else {
+      toNode(reply + "\r\n");
+      stream = new ReplicationStream(isFull);
+      session.onRelaying(words.length > 1 ? words[1] : verdict.least().history(), isFull);
+    }
+  }
+
+  private void toNode(String text) {
+    node.write(Unpooled.copiedBuffer(text, ISO_8859_1), node.voidPromise());
+  }
+
+  private void send(List<String> command) {
+    send(InternalCommand.encode(command));
+  }
+
+  private void send(byte[] bytes) {
+    if (channel != null && channel.isWritable()) {
+      channel.writeAndFlush(Unpooled.wrappedBuffer(bytes));
+    }
+  }
+
+  void acknowledge() {
+    send(ACK);
+  }
+
+  void keepAlive() {
+    send(new byte[] {'\n'});
+  }
+
+  void setReading(boolean wanted) {
+    if (channel != null) {
+      ProxiedClient.setAutoRead(channel, wanted);
+    }
+  }
+
+  @Override
+  public void channelInactive(ChannelHandlerContext ctx) {
+    if (stream != null && !isClosed) {
+      // The source's last writes may still be queued here.
+      node.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
+    } else {
+      fail("it has closed the connection");
+    }
+  }
+
+  @Override
+  public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+    fail(TcpListeners.reason(cause));
+  }
+
+  private void fail(String reason) {
+    if (!isClosed) {
+      close();
+      session.fail("the source's server " + verdict.server().address() + ": " + reason);
+    }
+  }
+
+  void close() {
+    isClosed = true;
+    if (channel != null && channel.isRegistered()) {
+      channel.close();
+    }
+  }
+}

@@ -1,0 +1,91 @@
+package io.sentinelha.proxy;
+
+import io.sentinelha.proxy.routing.HostPort;
+import io.sentinelha.quorum.standby.ReplicationState;
+import io.sentinelha.quorum.standby.SourceServer;
+import io.sentinelha.resp.RespValue;
+import io.sentinelha.resp.client.RespClient;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** The INFO reply of a server of the source. */
+record SourceInfo(HostPort address, String text, Map<String, String> fields) {
+
+  private static final Pattern REPLICA =
+      Pattern.compile("(?m)^slave\\d+:ip=([^,]+),port=([1-9]\\d{0,4}),");
+  private static final Pattern KEYS = Pattern.compile("(?m)^db\\d+:keys=(\\d{1,18})");
+  private static final Pattern MODULE = Pattern.compile("(?m)^module:name=([^,\\s]+)");
+
+  static SourceInfo of(HostPort address, RespValue reply) {
+    return new SourceInfo(address, RespClient.text(reply), RespClient.info(reply));
+  }
+
+  String field(String name) {
+    return fields.getOrDefault(name, "");
+  }
+
+  long number(String name) {
+    return field(name).matches("-?\\d{1,18}") ? Long.parseLong(field(name)) : -1;
+  }
+
+  boolean isMaster() {
+    return field("role").equals("master");
+  }
+
+  /** A server reports this field only if both min-replicas settings are on. */
+  boolean hasGuard() {
+    return fields.containsKey("min_slaves_good_slaves");
+  }
+
+  /** While a server loads, its replication ID is not yet that of its data. */
+  boolean isReady() {
+    return !field("master_replid").isEmpty() && !field("loading").equals("1");
+  }
+
+  /**
+   * @param isStopped its guard is that of a switchover, which no link can satisfy
+   */
+  SourceServer asServer(boolean isStopped) {
+    return new SourceServer(
+        address.toString(),
+        isMaster(),
+        isMaster() ? !hasGuard() || isStopped : field("master_link_status").equals("up"),
+        new ReplicationState(
+            field("master_replid"),
+            number("master_repl_offset"),
+            field("master_replid2"),
+            number("second_repl_offset") - 1),
+        // The uptime is the difference of two times that were rounded down.
+        1_000 * (number("uptime_in_seconds") - 1));
+  }
+
+  List<HostPort> replicas() {
+    return REPLICA
+        .matcher(text)
+        .results()
+        .filter(line -> Integer.parseInt(line.group(2)) <= 65535)
+        .map(line -> new HostPort(line.group(1), Integer.parseInt(line.group(2))))
+        .toList();
+  }
+
+  long keys() {
+    return KEYS.matcher(text).results().mapToLong(line -> Long.parseLong(line.group(1))).sum();
+  }
+
+  String modules() {
+    return MODULE
+        .matcher(text)
+        .results()
+        .map(line -> line.group(1))
+        .collect(Collectors.joining(","));
+  }
+
+  /** Valkey also reports the version of Redis from which it was forked. */
+  String product() {
+    return fields.containsKey("valkey_version")
+        ? "valkey " + field("valkey_version")
+        : "redis " + field("redis_version");
+  }
+}

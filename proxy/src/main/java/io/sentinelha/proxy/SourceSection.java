@@ -1,0 +1,144 @@
+package io.sentinelha.proxy;
+
+import io.netty.handler.ssl.SslContext;
+import io.sentinelha.proxy.routing.HostPort;
+import io.sentinelha.resp.config.BoolSetting;
+import io.sentinelha.resp.config.LongSetting;
+import io.sentinelha.resp.config.Settings;
+import io.sentinelha.resp.config.TextSetting;
+import io.sentinelha.resp.net.TlsSettings;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The directives of one master's link to the source of a standby. */
+final class SourceSection {
+
+  private static final String PREFIX = "source-";
+
+  final LongSetting port;
+  final LongSetting tlsPort;
+  final TextSetting sentinels;
+  final BoolSetting forwards;
+
+  private final TextSetting master;
+  private final TextSetting server;
+  private final TextSetting user;
+  private final TextSetting password;
+  private final TextSetting sentinelUser;
+  private final TextSetting sentinelPassword;
+  private final BoolSetting usesTls;
+  private final List<TextSetting> tlsDirectives = new ArrayList<>();
+
+  /** The same directives without their prefix, which is how {@link TlsSettings} reads them. */
+  private final Settings tlsValues = new Settings();
+
+  private final TlsSettings tls = TlsSettings.declare(tlsValues);
+  private volatile @Nullable SslContext context;
+
+  SourceSection(Settings settings) {
+    port = settings.add(LongSetting.of("standby-port", 0, 0, 65535));
+    tlsPort = settings.add(LongSetting.of("tls-standby-port", 0, 0, 65535));
+    sentinels = settings.add(TextSetting.words("source-sentinels", "", MasterSection::checked));
+    master = settings.add(TextSetting.of("source-master", ""));
+    server = settings.add(TextSetting.phrase("source-server", "", SourceSection::checked));
+    forwards = settings.add(new BoolSetting("source-forward", false));
+    user = settings.add(TextSetting.of("source-user", ""));
+    password = MasterSection.password(settings, "source-pass");
+    sentinelUser = settings.add(TextSetting.of("source-sentinel-user", ""));
+    sentinelPassword = MasterSection.password(settings, "source-sentinel-pass");
+    usesTls = settings.add(new BoolSetting("source-tls", false));
+    for (String name : List.of("ca-cert-file", "cert-file", "key-file", "expected-peer-name")) {
+      tlsDirectives.add(settings.add(TextSetting.phrase("source-tls-" + name, "", String::strip)));
+    }
+    tlsDirectives.add(MasterSection.password(settings, "source-tls-key-file-pass"));
+  }
+
+  private static String checked(String address) {
+    return address.isEmpty() ? address : HostPort.parse(address).toString();
+  }
+
+  boolean isConfigured() {
+    return !sentinels.value().isEmpty() || !server.value().isEmpty();
+  }
+
+  /** What is wrong with these directives together. */
+  List<String> problems(MasterSection section) {
+    List<String> problems = new ArrayList<>();
+    boolean listens = port.value() + tlsPort.value() > 0;
+    if (!sentinels.value().isEmpty() && !server.value().isEmpty()) {
+      problems.add("source-sentinels and source-server exclude each other: remove one");
+    }
+    if (sentinels.value().isEmpty() != master.value().isEmpty()) {
+      problems.add("source-sentinels and source-master belong together: set both, or neither");
+    }
+    if ((listens || forwards.value()) && !isConfigured()) {
+      problems.add("the link has no source: set source-sentinels or source-server");
+    }
+    if (isConfigured() && !listens) {
+      problems.add("the link has no port: set standby-port or tls-standby-port");
+    }
+    if (forwards.value() && section.waitReplicas.value() > 0) {
+      problems.add(
+          "wait-replicas cannot confirm writes at the source: remove it until the switchover");
+    }
+    if (usesTls.value() && tlsDirectives.get(0).value().isEmpty()) {
+      problems.add("source-tls needs source-tls-ca-cert-file");
+    }
+    return problems;
+  }
+
+  /** Loads renewed certificates. It looks at files, so I/O threads must not call it. */
+  void refreshTls() {
+    if (!usesTls.value()) {
+      return;
+    }
+    Map<String, String> values =
+        tlsDirectives.stream()
+            .collect(
+                Collectors.toMap(s -> s.name().substring(PREFIX.length()), TextSetting::value));
+    try {
+      tlsValues.change(values);
+    } catch (Settings.RefusedException e) {
+      throw new IllegalArgumentException(PREFIX + e.name() + ": " + e.reason(), e);
+    }
+    context = tls.clientContext();
+  }
+
+  /** Null without TLS. */
+  @Nullable SslContext tls() {
+    return context;
+  }
+
+  List<HostPort> supervisors() {
+    return MasterSection.parse(sentinels.value());
+  }
+
+  String masterName() {
+    return master.value();
+  }
+
+  Optional<HostPort> server() {
+    return server.value().isEmpty()
+        ? Optional.empty()
+        : Optional.of(HostPort.parse(server.value()));
+  }
+
+  /** The AUTH command for the source's servers; empty if none is needed. */
+  List<String> serverLogin() {
+    return login(user, password);
+  }
+
+  List<String> supervisorLogin() {
+    return login(sentinelUser, sentinelPassword);
+  }
+
+  /** A server before Redis 6 knows no users. */
+  private static List<String> login(TextSetting user, TextSetting password) {
+    List<String> login = MasterSection.login(user, password);
+    return login.isEmpty() || !user.value().isEmpty() ? login : List.of("AUTH", login.get(2));
+  }
+}

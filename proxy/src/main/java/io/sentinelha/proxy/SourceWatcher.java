@@ -1,0 +1,238 @@
+package io.sentinelha.proxy;
+
+import static io.sentinelha.resp.client.RespClient.elements;
+import static io.sentinelha.resp.client.RespClient.text;
+
+import io.sentinelha.proxy.routing.HostPort;
+import io.sentinelha.quorum.standby.SourceFacts;
+import io.sentinelha.quorum.standby.SourceServer;
+import io.sentinelha.quorum.standby.WriteStop;
+import io.sentinelha.resp.RespValue;
+import io.sentinelha.resp.client.RespClient;
+import io.sentinelha.resp.lines.ConfigTokens;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+/**
+ * Surveys the source of a standby, on the control thread: first its Sentinels, then the master that
+ * they name, and then the replicas. It only reads, and registers nowhere.
+ */
+final class SourceWatcher {
+
+  /** The nodes that one Sentinel names. */
+  private record Named(long epoch, HostPort master, List<HostPort> replicas) {}
+
+  private record Master(SourceInfo info, boolean isStopped) {}
+
+  private final ProxyResources resources;
+  private final SourceSection section;
+  private final Map<HostPort, SourceConnection> sentinels = new LinkedHashMap<>();
+  private final Map<HostPort, SourceConnection> servers = new HashMap<>();
+  private Optional<HostPort> master;
+  private List<HostPort> replicas = List.of();
+
+  SourceWatcher(ProxyResources resources, SourceSection section) {
+    this.resources = resources;
+    this.section = section;
+    this.master = section.server();
+    for (HostPort at : section.supervisors()) {
+      sentinels.put(at, new SourceConnection(resources, section, at, section::supervisorLogin));
+    }
+  }
+
+  void tick() {
+    Stream.concat(sentinels.values().stream(), servers.values().stream())
+        .toList()
+        .forEach(SourceConnection::tick);
+  }
+
+  /** What is known before the first survey. */
+  SourceSurvey unknown() {
+    return new SourceSurvey(master, List.of(), facts("it has not answered yet"), 0);
+  }
+
+  CompletableFuture<SourceSurvey> survey() {
+    long began = resources.nowMillis();
+    return all(sentinels.values().stream().map(this::askSentinel).toList())
+        .thenCompose(this::askMaster)
+        .thenCompose(
+            found ->
+                all(replicasOf(found).stream().map(this::info).toList())
+                    .thenApply(infos -> summarize(found, infos, began)));
+  }
+
+  /** Late in a failover, MASTER shows the new epoch with the old address. */
+  private CompletableFuture<Optional<Named>> askSentinel(SourceConnection sentinel) {
+    String name = ConfigTokens.toBytes(section.masterName());
+    return all(List.of(
+            sentinel.ask("SENTINEL", "MASTER", name),
+            sentinel.ask("SENTINEL", "GET-MASTER-ADDR-BY-NAME", name),
+            sentinel.ask("SENTINEL", "REPLICAS", name)))
+        .thenApply(replies -> replies.size() == 3 ? named(replies) : Optional.empty());
+  }
+
+  private static Optional<Named> named(List<RespValue> replies) {
+    String epoch = RespClient.toMap(replies.get(0)).getOrDefault("config-epoch", "");
+    List<RespValue> pair = elements(replies.get(1));
+    if (!epoch.matches("\\d{1,18}") || pair.size() != 2) {
+      return Optional.empty();
+    }
+    List<HostPort> replicas =
+        elements(replies.get(2)).stream()
+            .map(RespClient::toMap)
+            .flatMap(r -> address(r.getOrDefault("ip", ""), r.getOrDefault("port", "")).stream())
+            .toList();
+    return address(text(pair.get(0)), text(pair.get(1)))
+        .map(master -> new Named(Long.parseLong(epoch), master, replicas));
+  }
+
+  private static Optional<HostPort> address(String host, String port) {
+    try {
+      return Optional.of(new HostPort(host, Integer.parseInt(port)));
+    } catch (IllegalArgumentException e) {
+      return Optional.empty(); // Such as the dead entry of a replica that announced port 0.
+    }
+  }
+
+  private CompletableFuture<Optional<Master>> askMaster(List<Named> answers) {
+    answers.stream()
+        .max(Comparator.comparingLong(Named::epoch))
+        .ifPresent(
+            named -> {
+              master = Optional.of(named.master);
+              replicas = named.replicas;
+            });
+    if (master.isEmpty()) {
+      return CompletableFuture.completedFuture(Optional.empty());
+    }
+    HostPort address = master.get();
+    return info(address)
+        .thenCompose(
+            info ->
+                info.filter(SourceInfo::hasGuard).isPresent()
+                    ? isStopped(address).thenApply(is -> info.map(i -> new Master(i, is)))
+                    : CompletableFuture.completedFuture(info.map(i -> new Master(i, false))));
+  }
+
+  private CompletableFuture<Boolean> isStopped(HostPort address) {
+    String setting = "min-replicas-to-write";
+    return server(address)
+        .ask("CONFIG", "GET", setting)
+        .thenApply(
+            reply ->
+                reply
+                    .map(pairs -> RespClient.toMap(pairs).getOrDefault(setting, ""))
+                    .filter(value -> value.matches("\\d{1,9}"))
+                    .filter(value -> new WriteStop(Integer.parseInt(value), 1).isStopped())
+                    .isPresent());
+  }
+
+  /** A lone server's replicas are those that it has listed last. */
+  private List<HostPort> replicasOf(Optional<Master> found) {
+    if (sentinels.isEmpty()) {
+      found.ifPresent(lone -> replicas = lone.info.replicas());
+    }
+    for (HostPort address : List.copyOf(servers.keySet())) {
+      if (!replicas.contains(address) && !master.equals(Optional.of(address))) {
+        Optional.ofNullable(servers.remove(address)).ifPresent(SourceConnection::close);
+      }
+    }
+    return replicas.stream().filter(at -> !master.equals(Optional.of(at))).toList();
+  }
+
+  private CompletableFuture<Optional<SourceInfo>> info(HostPort address) {
+    return server(address).ask("INFO").thenApply(r -> r.map(text -> SourceInfo.of(address, text)));
+  }
+
+  private SourceConnection server(HostPort address) {
+    return servers.computeIfAbsent(
+        address, at -> new SourceConnection(resources, section, at, section::serverLogin));
+  }
+
+  private SourceSurvey summarize(Optional<Master> found, List<SourceInfo> others, long began) {
+    List<SourceServer> all = new ArrayList<>();
+    found
+        .filter(m -> m.info.isMaster() && m.info.isReady())
+        .ifPresent(m -> all.add(m.info.asServer(m.isStopped)));
+    others.stream()
+        .filter(info -> !info.isMaster() && info.isReady())
+        .forEach(info -> all.add(info.asServer(false)));
+    return new SourceSurvey(
+        master, all, found.map(m -> facts(m, all)).orElseGet(() -> facts(whyUnknown())), began);
+  }
+
+  private String whyUnknown() {
+    return master.isPresent()
+        ? "its master " + server(master.get()).problem()
+        : "no Sentinel names the master; " + sentinels.values().iterator().next().problem();
+  }
+
+  private SourceFacts facts(String problem) {
+    return new SourceFacts(
+        section.sentinels.value(),
+        section.masterName(),
+        master.map(HostPort::toString).orElse(""),
+        problem,
+        "",
+        "",
+        -1,
+        -1,
+        "",
+        false);
+  }
+
+  private SourceFacts facts(Master found, List<SourceServer> all) {
+    SourceInfo info = found.info;
+    return new SourceFacts(
+        section.sentinels.value(),
+        section.masterName(),
+        info.address().toString(),
+        problemOf(info, all),
+        info.field("run_id"),
+        info.product(),
+        info.number("used_memory_dataset"),
+        info.keys(),
+        info.modules(),
+        found.isStopped);
+  }
+
+  private static String problemOf(SourceInfo master, List<SourceServer> all) {
+    String subject = master.address() + " ";
+    if (master.field("redis_mode").equals("sentinel")
+        || master.field("server_mode").equals("sentinel")) {
+      return subject + "is a Sentinel: use source-sentinels and source-master for it";
+    }
+    if (master.field("cluster_enabled").equals("1")) {
+      return subject + "runs in cluster mode, which a standby cannot follow";
+    }
+    if (!master.isMaster()) {
+      return subject + "is a replica, or the head of a standby, and not a master";
+    }
+    if (!master.isReady()) {
+      return subject + "is loading its data, or reports no replication ID";
+    }
+    return all.stream().anyMatch(SourceServer::isUsable)
+        ? ""
+        : subject
+            + "has min-replicas-to-write, which the link would satisfy, and no replica that the"
+            + " link can use instead";
+  }
+
+  /** The answers that have arrived, in order. */
+  private static <T> CompletableFuture<List<T>> all(List<CompletableFuture<Optional<T>>> asked) {
+    return CompletableFuture.allOf(asked.toArray(CompletableFuture<?>[]::new))
+        .thenApply(done -> asked.stream().flatMap(answer -> answer.join().stream()).toList());
+  }
+
+  void close() {
+    sentinels.values().forEach(SourceConnection::close);
+    servers.values().forEach(SourceConnection::close);
+  }
+}

@@ -1,0 +1,212 @@
+package io.sentinelha.proxy;
+
+import io.sentinelha.proxy.routing.HostPort;
+import io.sentinelha.quorum.standby.LinkPermit;
+import io.sentinelha.quorum.standby.LinkStatus;
+import io.sentinelha.quorum.standby.LinkStatus.State;
+import io.sentinelha.quorum.standby.SourceServer;
+import io.sentinelha.quorum.standby.SyncRule;
+import io.sentinelha.quorum.standby.SyncVerdict;
+import io.sentinelha.quorum.view.Position;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One master's link, on the control thread: it surveys the source, admits and ends the {@link
+ * LinkSession}s by the rules of {@link SyncRule}, and measures the lag.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // A survey handles its own failure.
+final class StandbyLink {
+
+  private static final Logger log = LoggerFactory.getLogger(StandbyLink.class);
+  private static final long SURVEY_MILLIS = 250;
+
+  /** A primary needs the survey only for the checks of {@code standby follow}. */
+  private static final long IDLE_SURVEY_MILLIS = 1_000;
+
+  /** A node asks again every second. */
+  private static final long REFUSAL_SHOWN_MILLIS = 3_000;
+
+  /** A source sends a line end every second while it prepares a snapshot. */
+  private static final long SILENT_MILLIS = 3_000;
+
+  private static final int MAX_SAMPLES = 4_000;
+  private static final String CLOSED = "no majority of the supervisors reports the role standby";
+
+  private record Sample(long at, long offset) {}
+
+  private record Refusal(State state, String reason, long at) {}
+
+  final ProxyResources resources;
+  final SourceSection source;
+  final Set<LinkSession> sessions = ConcurrentHashMap.newKeySet();
+
+  /** The group's own master, which checks the logins; for any thread. */
+  volatile Optional<HostPort> head = Optional.empty();
+
+  private final String name;
+  private final Supplier<Optional<LinkPermit>> permit;
+  private final SourceWatcher watcher;
+
+  /** The offsets of the source's master that the head has yet to acknowledge. */
+  private final Deque<Sample> unacknowledged = new ArrayDeque<>();
+
+  private SourceSurvey survey;
+  private Optional<Refusal> refusal = Optional.empty();
+  private long completeAt = -1;
+  private long surveyedAt = -IDLE_SURVEY_MILLIS;
+  private boolean isSurveying;
+
+  StandbyLink(
+      ProxyResources resources, MasterSection section, Supplier<Optional<LinkPermit>> permit) {
+    this.resources = resources;
+    this.source = section.source;
+    this.name = section.name;
+    this.permit = permit;
+    source.refreshTls();
+    this.watcher = new SourceWatcher(resources, source);
+    this.survey = watcher.unknown();
+  }
+
+  /** Where the source's master is, as far as known. */
+  Optional<HostPort> sourceMaster() {
+    return survey.master();
+  }
+
+  void tick(long now, boolean isStandby) {
+    watcher.tick();
+    if (!isSurveying && now - surveyedAt >= (isStandby ? SURVEY_MILLIS : IDLE_SURVEY_MILLIS)) {
+      isSurveying = true;
+      watcher
+          .survey()
+          .whenComplete((found, failure) -> onSurvey(Optional.ofNullable(found), failure));
+    }
+    if (!sessions.isEmpty() && permit.get().isEmpty()) {
+      sessions.stream().filter(s -> s.server().isPresent()).forEach(s -> s.fail(CLOSED));
+    }
+    if (!isStandby) {
+      completeAt = -1;
+    }
+  }
+
+  private void onSurvey(Optional<SourceSurvey> found, @Nullable Throwable failure) {
+    isSurveying = false;
+    surveyedAt = resources.nowMillis();
+    if (found.isEmpty()) {
+      log.error("Cannot survey the source of {}", name, failure);
+      return;
+    }
+    survey = found.get();
+    for (LinkSession session : sessions) {
+      boolean isSilent = surveyedAt - session.receivedAt > SILENT_MILLIS;
+      session
+          .server()
+          .filter(address -> SyncRule.mustLeave(address, isSilent, survey.servers()))
+          .ifPresent(address -> session.fail(address + " is no longer the right server"));
+    }
+    measureLag();
+  }
+
+  private void measureLag() {
+    Optional<LinkSession> session = leading().filter(s -> s.acknowledged >= 0);
+    if (session.isEmpty()) {
+      unacknowledged.clear();
+      return;
+    }
+    master()
+        .filter(master -> master.state().id().equals(session.get().history))
+        .filter(master -> unacknowledged.size() < MAX_SAMPLES)
+        .ifPresent(master -> unacknowledged.add(new Sample(survey.at(), master.state().offset())));
+    while (!unacknowledged.isEmpty()
+        && unacknowledged.element().offset <= session.get().acknowledged) {
+      completeAt = unacknowledged.remove().at;
+    }
+  }
+
+  private Optional<SourceServer> master() {
+    return survey.servers().stream().filter(SourceServer::isMaster).findFirst();
+  }
+
+  /** A former head may be connected too, until the supervisors repoint it. */
+  private Optional<LinkSession> leading() {
+    return sessions.stream()
+        .filter(LinkSession::isRelaying)
+        .max(Comparator.comparingLong(session -> session.acknowledged));
+  }
+
+  /** A node whose login is valid has sent PSYNC. */
+  void request(LinkSession session, Optional<Position> position) {
+    Optional<LinkPermit> consent = permit.get();
+    if (consent.isEmpty()) {
+      refuse(session, State.WAITING, CLOSED);
+      return;
+    }
+    SyncVerdict verdict = new SyncRule(consent.get(), position, survey.servers()).decide();
+    if (verdict instanceof SyncVerdict.Allowed allowed) {
+      session.connect(allowed);
+    } else if (verdict instanceof SyncVerdict.Refused refused && refused.isDiverged()) {
+      refuse(session, State.DIVERGED, refused.text());
+    } else if (verdict instanceof SyncVerdict.Refused refused) {
+      String problem = survey.facts().problem();
+      refuse(session, State.WAITING, problem.isEmpty() ? refused.text() : problem);
+    }
+  }
+
+  private void refuse(LinkSession session, State state, String reason) {
+    note(state, reason);
+    session.refuse(reason);
+  }
+
+  /** Records why a node got no sync, and logs each new reason. */
+  void note(State state, String reason) {
+    if (refusal.filter(last -> last.reason.equals(reason)).isEmpty()) {
+      log.warn(
+          "The link of {} does not replicate: {}. See 'sentinel status'{}",
+          name,
+          reason,
+          state == State.DIVERGED ? "; the standby keeps its data" : "");
+    }
+    refusal = Optional.of(new Refusal(state, reason, resources.nowMillis()));
+  }
+
+  void onRelaying(String server, boolean isFullSync) {
+    refusal = Optional.empty();
+    log.info(
+        "The link of {} began a {} sync from {}", name, isFullSync ? "full" : "partial", server);
+  }
+
+  LinkStatus status() {
+    long now = resources.nowMillis();
+    long lagMillis = completeAt < 0 ? -1 : now - completeAt;
+    Optional<LinkSession> session = leading();
+    if (session.isPresent()) {
+      long acknowledged = session.get().acknowledged;
+      long lagBytes =
+          master()
+              .filter(m -> acknowledged >= 0 && m.state().id().equals(session.get().history))
+              .map(m -> Math.max(0, m.state().offset() - acknowledged))
+              .orElse(-1L);
+      State state = acknowledged < 0 ? State.SYNCING : State.STREAMING;
+      String server = session.get().server().orElse("");
+      return new LinkStatus(state, server, lagBytes, lagMillis, survey.facts());
+    }
+    Refusal last =
+        refusal
+            .filter(recent -> now - recent.at < REFUSAL_SHOWN_MILLIS)
+            .orElse(new Refusal(State.IDLE, "no node has asked it for a sync", now));
+    return new LinkStatus(last.state, last.reason, -1, lagMillis, survey.facts());
+  }
+
+  void close() {
+    watcher.close();
+    sessions.forEach(session -> session.refuse("the proxy stops"));
+  }
+}
