@@ -19,7 +19,7 @@ final class CommandGroups {
           new Group("Check a group", "status doctor what-if ckquorum wait events"),
           new Group("Look up", "master-addr masters replicas sentinels"),
           new Group("Review failovers", "history explain replay"),
-          new Group("Move the master", "switchover failover prestop hook pause resume"),
+          new Group("Move the master", "switchover failover prestop hook pause resume standby"),
           new Group(
               "Change the supervisors",
               "monitor set remove remove-replica remove-supervisor reset cluster discovery"),

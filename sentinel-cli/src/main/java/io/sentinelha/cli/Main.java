@@ -44,6 +44,7 @@ import io.sentinelha.cli.settings.CopyConfigCommand;
 import io.sentinelha.cli.settings.RemoveUserCommand;
 import io.sentinelha.cli.settings.SetServerCommand;
 import io.sentinelha.cli.settings.SetUserCommand;
+import io.sentinelha.cli.standby.StandbyCommand;
 import io.sentinelha.cli.version.Version;
 import java.io.File;
 import java.io.PrintWriter;
@@ -139,6 +140,7 @@ import picocli.CommandLine.ParseResult;
       QueryCommands.Replicas.class,
       QueryCommands.Sentinels.class,
       QueryCommands.MasterAddr.class,
+      StandbyCommand.class,
       ClusterCommand.class,
       DiscoveryCommand.class,
       CheckConfigCommand.class,

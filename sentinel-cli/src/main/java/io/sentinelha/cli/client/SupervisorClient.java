@@ -56,6 +56,32 @@ public final class SupervisorClient {
     return new SupervisorClient(() -> route);
   }
 
+  /**
+   * A client for the source of a standby. Only this profile gives it logins, because those in the
+   * environment are meant for the command's own group.
+   *
+   * @param addresses of the source's Sentinels or its lone server, with commas between them
+   * @param areSentinels whether the profile's supervisors may replace them
+   */
+  public static SupervisorClient ofSource(
+      Optional<Path> file, String addresses, boolean areSentinels) {
+    try {
+      Profile profile = file.map(Profile::read).orElse(Profile.NONE);
+      TlsOptions tls = new TlsOptions();
+      tls.complete(profile);
+      List<Endpoint> listed = profile.supervisors(Optional.empty());
+      return of(
+          areSentinels && !listed.isEmpty()
+              ? listed
+              : SupervisorAddresses.parseList("the source", addresses),
+          new Access(tls::wrap, profile.login(), profile.serverLogin()),
+          Optional.empty());
+    } catch (IllegalArgumentException e) {
+      throw new CommandFailedException(
+          CommandFailedException.USAGE_ERROR, String.valueOf(e.getMessage()));
+    }
+  }
+
   public Access access() {
     return route.get().access();
   }

@@ -1,0 +1,40 @@
+package io.sentinelha.cli.standby;
+
+import io.sentinelha.cli.client.Amounts;
+import io.sentinelha.cli.client.NodeStats;
+import io.sentinelha.core.status.RdbCompatibility;
+import io.sentinelha.quorum.standby.SourceFacts;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Decides whether a data node could follow a source, from its INFO and the link's survey. */
+final class FollowChecks {
+
+  /** Redis 8 and Valkey 9.1 list these parts of themselves as modules. */
+  private static final List<String> BUILT_IN = List.of("", "vectorset", "lua");
+
+  private FollowChecks() {}
+
+  /** Why it could not; each reason continues a sentence that begins with the node's address. */
+  static List<String> obstacles(String info, SourceFacts source) {
+    List<String> found = new ArrayList<>();
+    NodeStats stats = NodeStats.parse(info);
+    if (info.contains("run_id:" + source.runId())) {
+      found.add("is the source's master itself: correct source-sentinels or source-server");
+    }
+    String version = source.server().replaceFirst("^(\\w+) ", "$1_version:");
+    if (!RdbCompatibility.loadsSnapshotOf(info, version)) {
+      found.add("cannot load a snapshot of " + source.server() + ": upgrade it first");
+    }
+    Stream.of(source.modules().split(",", -1))
+        .filter(module -> !BUILT_IN.contains(module) && !stats.modules().contains(module))
+        .forEach(module -> found.add("lacks the source's module " + module + ": load it first"));
+    if (stats.maxMemory() > 0 && stats.maxMemory() < source.dataBytes()) {
+      found.add(
+          "has a maxmemory of %s, and the source's data takes %s: raise it with 'sentinel set-server'"
+              .formatted(Amounts.bytes(stats.maxMemory()), Amounts.bytes(source.dataBytes())));
+    }
+    return found;
+  }
+}

@@ -1,0 +1,164 @@
+package io.sentinelha.cli.standby;
+
+import io.sentinelha.cli.client.Amounts;
+import io.sentinelha.cli.client.ClientCommand;
+import io.sentinelha.cli.client.CommandFailedException;
+import io.sentinelha.cli.client.Consent;
+import io.sentinelha.cli.client.Durations;
+import io.sentinelha.cli.client.MasterName;
+import io.sentinelha.cli.client.NodeConnection;
+import io.sentinelha.cli.client.Poll;
+import io.sentinelha.cli.client.Progress;
+import io.sentinelha.cli.client.SupervisorClient;
+import io.sentinelha.quorum.standby.GroupRole.Kind;
+import io.sentinelha.quorum.standby.SourceFacts;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The {@code standby follow} command. */
+@Command(
+    name = "follow",
+    description = {
+      "Makes the group a standby of the source that its proxies name, and waits for the sync.",
+      "The group then takes no writes. Nothing is changed at the source."
+    },
+    exitCodeList = {
+      ClientCommand.NO_SUCH_MASTER,
+      "6:the role may or may not have changed; run the command again",
+      "8:the group is a standby, but has not finished its sync"
+    },
+    footer = {
+      "  sentinel standby follow mymaster",
+      "  sentinel standby follow mymaster --discard      give up the group's own data"
+    })
+final class FollowCommand extends ClientCommand {
+
+  @Mixin private MasterName.Required master = new MasterName.Required();
+
+  @Option(names = "--discard", description = "Replace the group's data with the source's.")
+  private boolean discards;
+
+  @Option(names = "--yes", description = "Do not ask before discarding data.")
+  private boolean yes;
+
+  @Option(names = "--dry-run", description = "Check and print the plan, but change nothing.")
+  private boolean dryRun;
+
+  @Option(
+      names = "--timeout",
+      paramLabel = "TIME",
+      converter = Durations.LongTimeout.class,
+      description = "How long to wait for the sync (default: 1h).")
+  private long timeoutMillis = Duration.ofHours(1).toMillis();
+
+  @Override
+  public Integer call() {
+    RoleClient group = new RoleClient(target, master.get(), new Progress(err()));
+    List<SupervisorClient> supervisors = group.all();
+    requireSettings(group, supervisors);
+    RoleStatus status = group.settled();
+    SourceFacts source = group.link().source();
+    boolean changesRole = discards || !status.role().isStandby();
+    Optional<String> loss = changesRole ? check(group, status, source) : Optional.empty();
+    if (dryRun) {
+      loss.ifPresent(this::warn);
+      return report(group.name() + " would follow", source, true);
+    }
+    if (changesRole) {
+      loss.ifPresent(consequence -> Consent.SCRIPTS_NEED_YES.require(consequence, yes));
+      if (!group.change(status, Kind.SEEDING).role().isStandby()) {
+        throw new CommandFailedException("another command has changed the role meanwhile");
+      }
+    }
+    new SyncWait(group).await(Duration.ofMillis(timeoutMillis));
+    group.awaitEverywhere(supervisors, Kind.STANDBY);
+    return report(group.name() + " is a standby, and follows", group.link().source(), false);
+  }
+
+  private static void requireSettings(RoleClient group, List<SupervisorClient> supervisors) {
+    String link = group.status().linkAddress();
+    for (SupervisorClient each : supervisors) {
+      if (link.isEmpty() || !group.statusAt(each).linkAddress().equals(link)) {
+        throw new CommandFailedException(
+            "every supervisor needs the same standby-link, the address of the proxies' standby-port: run 'sentinel set %s standby-link %s'"
+                .formatted(group.name(), link.isEmpty() ? "HOST:PORT" : link));
+      }
+    }
+    if (group
+        .supervisor()
+        .group(group.name())
+        .setting("write-safety")
+        .matches("lossless|linearizable")) {
+      throw new CommandFailedException(
+          "a lossless group cannot be a standby. Lower its write-safety to guarded, and raise it again after the switchover");
+    }
+  }
+
+  /** Fails unless the group can follow; returns what that would destroy. */
+  private Optional<String> check(RoleClient group, RoleStatus status, SourceFacts source) {
+    if (source.isStopped() && !status.role().isStandby()) {
+      throw new CommandFailedException(
+          "nothing was changed: a switchover has stopped the source %s, so this group probably has the newer data. To go back, run this command at the source instead"
+              .formatted(source.address()));
+    }
+    try (Nodes nodes = Nodes.of(target, group.name())) {
+      List<String> obstacles =
+          nodes.all().stream()
+              .flatMap(
+                  node ->
+                      FollowChecks.obstacles(node.infoText(), source).stream()
+                          .map(why -> node.address() + " " + why))
+              .toList();
+      if (!obstacles.isEmpty()) {
+        throw new CommandFailedException("nothing was changed:\n" + String.join("\n", obstacles));
+      }
+      long keys =
+          nodes.all().stream().mapToLong(n -> n.stats().keysIn(Optional.empty())).max().orElse(0);
+      if (keys == 0) {
+        return Optional.empty();
+      }
+      String loss =
+          "this replaces the %s of the %s group at %s%s with the %s of the source %s"
+              .formatted(
+                  Amounts.keys(keys),
+                  status.role().wireName(),
+                  nodes.master().address(),
+                  isWrittenTo(nodes.master()) ? ", to which clients are writing right now," : "",
+                  Amounts.keys(source.keys()),
+                  source.address());
+      if (!discards) {
+        throw new CommandFailedException(
+            "nothing was changed, because " + loss + ". Take a backup, and add --discard");
+      }
+      return Optional.of(loss);
+    }
+  }
+
+  private static boolean isWrittenTo(NodeConnection node) {
+    long before = node.info().changes();
+    return node.isMaster()
+        && Poll.every(Duration.ofMillis(250))
+            .atMost(Duration.ofSeconds(1))
+            .until(() -> Nodes.refreshed(node).info().changes() != before);
+  }
+
+  private int report(String subject, SourceFacts source, boolean isDryRun) {
+    Map<String, Object> fields = new LinkedHashMap<>();
+    fields.put("master", master.get());
+    fields.put("source", source.address());
+    fields.put("keys", source.keys());
+    fields.put("dryRun", isDryRun);
+    printResult(
+        "%s %s (%s, %s)."
+            .formatted(subject, source.address(), source.server(), Amounts.keys(source.keys())),
+        "StandbyFollow",
+        fields);
+    return 0;
+  }
+}

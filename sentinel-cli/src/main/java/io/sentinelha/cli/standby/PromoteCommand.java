@@ -1,0 +1,94 @@
+package io.sentinelha.cli.standby;
+
+import io.sentinelha.cli.client.ClientCommand;
+import io.sentinelha.cli.client.CommandFailedException;
+import io.sentinelha.cli.client.Consent;
+import io.sentinelha.cli.client.MasterName;
+import io.sentinelha.cli.client.Progress;
+import io.sentinelha.core.status.RoughDuration;
+import io.sentinelha.quorum.standby.GroupRole.Kind;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The {@code standby promote} command. */
+@Command(
+    name = "promote",
+    description = {
+      "Makes a standby a primary without its source, after a disaster or for a drill.",
+      "The source is not stopped, and its last writes may be missing. If it still works, use"
+          + " 'standby switchover'. At a source that a switchover has stopped, this command lets"
+          + " it take writes again."
+    },
+    exitCodeList = {
+      ClientCommand.NO_SUCH_MASTER,
+      "6:the role may or may not have changed; run the command again"
+    },
+    footer = "  sentinel standby promote mymaster --yes")
+final class PromoteCommand extends ClientCommand {
+
+  @Mixin private MasterName.Required master = new MasterName.Required();
+
+  @Option(names = "--yes", description = "Do not ask.")
+  private boolean yes;
+
+  @Option(names = "--dry-run", description = "Say what may be lost, but change nothing.")
+  private boolean dryRun;
+
+  @Override
+  public Integer call() {
+    RoleClient group = new RoleClient(target, master.get(), new Progress(err()));
+    RoleStatus status = group.settled();
+    if (status.role() == Kind.PRIMARY) {
+      return report(
+          group.name() + " is a primary already; its master is " + group.awaitMaster() + ".",
+          status);
+    }
+    String risk = risk(status);
+    if (dryRun) {
+      return report(group.name() + " would become a primary, although " + risk + ".", status);
+    }
+    Consent.SCRIPTS_NEED_YES.require(risk, yes);
+    if (group.change(status, Kind.PRIMARY).role() != Kind.PRIMARY) {
+      throw new CommandFailedException("another command has changed the role meanwhile");
+    }
+    String head = group.awaitMaster();
+    warn(risk);
+    return report(group.name() + " is a primary; its master is " + head + ".", status);
+  }
+
+  private static String risk(RoleStatus status) {
+    if (status.role() == Kind.STOPPED) {
+      return "a switchover has stopped this group, and its standby may have newer data and take writes too";
+    }
+    String state;
+    if (status.role() == Kind.SEEDING) {
+      state = "the standby has never finished a sync";
+    } else if (status.completeMillis() < 0) {
+      state = "this supervisor does not know when the standby last had all of the source's data";
+    } else {
+      state =
+          "the standby last had all of the source's data "
+              + RoughDuration.of(status.completeMillis())
+              + " ago";
+    }
+    return state
+        + ", and the source has not been stopped: it "
+        + (status.isLinked() ? "is running, and takes" : "may return, and take")
+        + " writes that this group never gets";
+  }
+
+  private int report(String line, RoleStatus before) {
+    Map<String, Object> fields = new LinkedHashMap<>();
+    fields.put("master", master.get());
+    fields.put("formerRole", before.role().wireName());
+    if (before.role().isStandby() && before.completeMillis() >= 0) {
+      fields.put("completeMillisAgo", before.completeMillis());
+    }
+    fields.put("dryRun", dryRun);
+    printResult(line, "StandbyPromotion", fields);
+    return 0;
+  }
+}

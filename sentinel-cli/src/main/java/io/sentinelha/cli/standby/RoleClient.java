@@ -1,0 +1,182 @@
+package io.sentinelha.cli.standby;
+
+import io.sentinelha.cli.client.CommandFailedException;
+import io.sentinelha.cli.client.Poll;
+import io.sentinelha.cli.client.Progress;
+import io.sentinelha.cli.client.SupervisorClient;
+import io.sentinelha.cli.client.SupervisorConnection;
+import io.sentinelha.cli.client.SupervisorReply;
+import io.sentinelha.quorum.standby.GroupRole.Kind;
+import io.sentinelha.quorum.standby.LinkStatus;
+import io.sentinelha.resp.RespValue;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Reads and changes the role of one group, through its supervisors. */
+record RoleClient(SupervisorClient supervisor, String name, Progress progress) {
+
+  static final Duration INTERVAL = Duration.ofMillis(20);
+
+  /** Covers an election that has to be repeated. */
+  static final Duration PATIENCE = Duration.ofSeconds(30);
+
+  /** A wait that is over sooner is not worth a line. */
+  private static final Duration QUIET = Duration.ofSeconds(1);
+
+  RoleStatus status() {
+    return statusAt(supervisor);
+  }
+
+  RoleStatus statusAt(SupervisorClient other) {
+    return RoleStatus.of(other.request("STANDBY", "STATUS", name).map());
+  }
+
+  /** While a change is unfinished, either role may turn out to be the group's. */
+  RoleStatus settled() {
+    return await(
+        status ->
+            status.isChanging() ? "the role or the master of " + name + " is being changed" : "");
+  }
+
+  /**
+   * Polls the status.
+   *
+   * @param obstacle why it is not the wanted one; empty if it is
+   */
+  RoleStatus await(Function<RoleStatus, String> obstacle) {
+    Poll poll = Poll.every(INTERVAL).atMost(PATIENCE);
+    while (true) {
+      RoleStatus status = status();
+      String why = obstacle.apply(status);
+      if (why.isEmpty()) {
+        return status;
+      }
+      pause(poll, why);
+    }
+  }
+
+  /** Waits for the next poll, or fails the command with this reason. */
+  void pause(Poll poll, String why) {
+    if (poll.elapsed().compareTo(QUIET) > 0) {
+      progress.waiting(why);
+    }
+    if (!poll.awaitNext()) {
+      throw new CommandFailedException(why + "; see 'sentinel status " + name + "'");
+    }
+  }
+
+  /** What a proxy reports about the source, once it has surveyed it. */
+  LinkStatus link() {
+    return await(
+            status ->
+                status
+                    .link()
+                    .map(link -> link.source().problem())
+                    .map(
+                        problem -> problem.isEmpty() ? "" : "the source cannot be used: " + problem)
+                    .orElse(
+                        "no proxy of "
+                            + name
+                            + " has a link: give them standby-port, and source-sentinels or"
+                            + " source-server"))
+        .link()
+        .orElseThrow();
+  }
+
+  /**
+   * All supervisors. One that is away or keeps no role would act on the old one, so this fails
+   * unless each answers.
+   */
+  List<SupervisorClient> all() {
+    List<SupervisorClient> all = new ArrayList<>(supervisor.peers(name));
+    all.add(0, supervisor);
+    for (SupervisorClient each : all) {
+      try {
+        statusAt(each);
+      } catch (CommandFailedException e) {
+        throw new CommandFailedException(
+            e.status(),
+            "every supervisor of %s must take part, but %s. Start or upgrade it, or use 'sentinel remove-supervisor'"
+                .formatted(name, e.text()));
+      }
+    }
+    return all;
+  }
+
+  /** Waits until each of these supervisors has saved the role. */
+  void awaitEverywhere(List<SupervisorClient> all, Kind role) {
+    for (SupervisorClient each : all) {
+      new RoleClient(each, name, progress)
+          .await(
+              s ->
+                  s.role() == role
+                      ? ""
+                      : each.address() + " has not saved the role " + role.wireName());
+    }
+  }
+
+  /**
+   * Changes the role, unless the group has changed since this status was read.
+   *
+   * @return the status afterwards, which has a later epoch if any command has given it a role
+   */
+  RoleStatus tryChange(RoleStatus from, Kind role) {
+    try (SupervisorConnection session = supervisor.open()) {
+      SupervisorReply reply =
+          session.send(
+              List.of(
+                  "SENTINEL",
+                  "STANDBY",
+                  "ROLE",
+                  name,
+                  role.wireName(),
+                  Long.toString(from.version())));
+      if (Stream.of("CHANGED", "INPROG", "TILT").noneMatch(reply::isError)) {
+        if (reply.isError("NOGOODPRIMARY")) {
+          progress.waiting("the master of " + name + " is down");
+        } else {
+          session.requireSuccess(reply);
+        }
+      }
+    }
+    return settled();
+  }
+
+  /**
+   * Repeats the change until it succeeds, or another command has changed the role.
+   *
+   * @return the status afterwards, whose role the caller must check
+   */
+  RoleStatus change(RoleStatus from, Kind role) {
+    Poll poll = Poll.every(Duration.ofMillis(250)).atMost(PATIENCE);
+    RoleStatus status = tryChange(from, role);
+    while (status.epoch() == from.epoch()) {
+      if (!poll.awaitNext()) {
+        throw new CommandFailedException(
+            CommandFailedException.IN_DOUBT,
+            "no majority of the supervisors has confirmed the role %s. See 'sentinel status %s', and run the command again"
+                .formatted(role.wireName(), name));
+      }
+      status = tryChange(status, role);
+    }
+    return status;
+  }
+
+  /** Has the proxies hold their clients; 0 releases them. Returns whether they have drained. */
+  boolean hold(Duration duration) {
+    try (SupervisorConnection session = supervisor.open()) {
+      List<String> hold =
+          List.of("SENTINEL", "STANDBY", "HOLD", name, Long.toString(duration.toMillis()));
+      return session.send(hold).value() instanceof RespValue.Int drained && drained.value() == 1;
+    }
+  }
+
+  /** Waits until a primary's master has left the link, and returns its address. */
+  String awaitMaster() {
+    return await(s -> s.followsLink() || s.isChanging() ? s.head() + " is not a master yet" : "")
+        .head();
+  }
+}

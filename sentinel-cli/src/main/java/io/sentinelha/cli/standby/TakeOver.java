@@ -1,0 +1,67 @@
+package io.sentinelha.cli.standby;
+
+import io.sentinelha.cli.client.CommandFailedException;
+import io.sentinelha.cli.client.NodeConnection;
+import io.sentinelha.cli.client.Poll;
+import io.sentinelha.core.engine.History;
+import io.sentinelha.quorum.standby.GroupRole.Kind;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * The steps in which a standby takes over from its source. The source stops before the standby is
+ * promoted, and resumes only after a new role record has ruled out that promotion. So whatever
+ * interrupts them, at most one group takes writes.
+ */
+record TakeOver(RoleClient group, Nodes own, Source source) {
+
+  /** The proxies go on after this time if the command is killed. */
+  private static final Duration HOLD = Duration.ofSeconds(5);
+
+  /**
+   * @param from the status before the source is stopped. If the group changes later, an abort may
+   *     have let the source write again
+   * @return whether the group was promoted
+   */
+  boolean run(RoleStatus from, Duration timeout) {
+    Poll poll = Poll.every(RoleClient.INTERVAL).atMost(timeout);
+    while (!group.hold(HOLD)) {
+      group.pause(poll, "the proxies have not finished their clients' requests");
+    }
+    source.stop();
+    awaitLastWrites(poll);
+    if (!source.isStopped()) {
+      throw new CommandFailedException("the source has failed over, or takes writes again");
+    }
+    return group.tryChange(from, Kind.PRIMARY).role() == Kind.PRIMARY;
+  }
+
+  /** The replicas need them too, because the head may fail right after its promotion. */
+  private void awaitLastWrites(Poll poll) {
+    History last = Nodes.refreshed(source.master()).info().history().orElseThrow();
+    for (NodeConnection node : linked()) {
+      while (Nodes.refreshed(node).info().history().map(h -> h.heldOf(last.id())).orElse(0L)
+          < last.offset()) {
+        group.hold(HOLD);
+        group.pause(poll, node.address() + " has not received the source's last writes");
+      }
+    }
+  }
+
+  private List<NodeConnection> linked() {
+    return own.all().stream()
+        .filter(node -> node == own.master() || node.info().linkUp().orElse(false))
+        .toList();
+  }
+
+  /** Lets the source write again; returns false and changes nothing if the group was promoted. */
+  static boolean abort(RoleClient group, Source source) {
+    RoleStatus status = group.settled();
+    if (!status.role().isStandby() || !group.change(status, status.role()).role().isStandby()) {
+      return false;
+    }
+    source.resume();
+    group.hold(Duration.ZERO);
+    return true;
+  }
+}

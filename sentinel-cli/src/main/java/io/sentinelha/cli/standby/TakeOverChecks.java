@@ -1,0 +1,93 @@
+package io.sentinelha.cli.standby;
+
+import io.sentinelha.cli.client.NodeConnection;
+import io.sentinelha.core.acl.AclRules;
+import io.sentinelha.core.acl.StandardUser;
+import io.sentinelha.core.status.SettingDrift;
+import io.sentinelha.core.status.SettingDrift.NodeSettings;
+import io.sentinelha.core.status.UserDrift;
+import io.sentinelha.resp.client.RespClient;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Compares the users and settings of a standby's head with those of the source's master, because
+ * replication carries neither.
+ *
+ * @param objections what would lock clients out or lose data
+ * @param warnings the other differences
+ */
+record TakeOverChecks(List<String> objections, List<String> warnings) {
+
+  private static final Pattern CLIENT =
+      Pattern.compile("(?m)^.* name=(\\S*) .* flags=(\\S+) .* cmd=(\\S+) user=(\\S+)");
+
+  /** They describe how a site is reached, so they differ as a rule. */
+  private static final Set<String> OF_THE_SITE =
+      Set.of("protected-mode", "tls-auth-clients", "tls-protocols", SettingDrift.MODULES);
+
+  static TakeOverChecks of(NodeConnection source, NodeConnection head) throws IOException {
+    TakeOverChecks checks = new TakeOverChecks(new ArrayList<>(), new ArrayList<>());
+    checks.compareSettings(settingsOf(source), settingsOf(head));
+    if (source.attempt("ACL", "LIST").isEmpty() || source.attempt("CLIENT", "LIST").isEmpty()) {
+      checks.warnings.add(
+          "the users were not compared: the source refuses ACL LIST or CLIENT LIST");
+    } else {
+      checks.compareUsers(
+          UserDrift.between(
+              source.texts("ACL", "LIST"),
+              source.infoText(),
+              head.texts("ACL", "LIST"),
+              head.infoText()),
+          RespClient.text(source.call("CLIENT", "LIST")));
+    }
+    return checks;
+  }
+
+  private static NodeSettings settingsOf(NodeConnection node) throws IOException {
+    return new NodeSettings(node.settings("*"), node.infoText());
+  }
+
+  private void compareSettings(NodeSettings source, NodeSettings head) {
+    SettingDrift.dataLoss(source, head)
+        .ifPresent(
+            why -> objections.add("unlike the source, " + why + ": see 'sentinel set-server'"));
+    SettingDrift.between(source, head, true).stream()
+        .filter(difference -> !OF_THE_SITE.contains(difference.name()))
+        .forEach(difference -> warnings.add("here, " + difference + " as at the source"));
+  }
+
+  private void compareUsers(List<UserDrift.Difference> differences, String clients) {
+    Set<String> connected = new HashSet<>();
+    Set<String> internal = new HashSet<>();
+    for (StandardUser user : StandardUser.values()) {
+      if (user != StandardUser.APP) {
+        internal.add(user.userName());
+      }
+    }
+    for (Matcher client = CLIENT.matcher(clients); client.find(); ) {
+      // Each site has its own logins for replicas, Sentinels and administrators.
+      boolean isInternal =
+          client.group(1).startsWith("sentinel-")
+              || client.group(2).contains("S")
+              || client.group(3).matches("client(\\|list)?");
+      (isInternal ? internal : connected).add(client.group(4));
+    }
+    internal.remove(AclRules.DEFAULT_USER);
+    for (UserDrift.Difference difference : differences) {
+      if (difference.locksOut() && !internal.contains(difference.user())) {
+        boolean isInUse = connected.contains(difference.user());
+        (isInUse ? objections : warnings)
+            .add(
+                "here, the source's user "
+                    + difference
+                    + (isInUse ? ", and clients use it: see 'sentinel set-user'" : ""));
+      }
+    }
+  }
+}

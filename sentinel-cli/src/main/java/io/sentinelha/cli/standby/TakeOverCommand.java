@@ -1,0 +1,236 @@
+package io.sentinelha.cli.standby;
+
+import io.sentinelha.cli.client.ClientCommand;
+import io.sentinelha.cli.client.CommandFailedException;
+import io.sentinelha.cli.client.Consent;
+import io.sentinelha.cli.client.Durations;
+import io.sentinelha.cli.client.InterruptHook;
+import io.sentinelha.cli.client.MasterName;
+import io.sentinelha.cli.client.NodeConnection;
+import io.sentinelha.cli.client.Progress;
+import io.sentinelha.core.engine.History;
+import io.sentinelha.quorum.standby.GroupRole.Kind;
+import io.sentinelha.quorum.standby.LinkStatus;
+import io.sentinelha.quorum.standby.SourceFacts;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The {@code standby switchover} command. */
+@Command(
+    name = "switchover",
+    description = {
+      "Makes a standby the primary without losing a write, and stops the source's writes.",
+      "The proxies hold their clients meanwhile. If the command is interrupted, the source may stay"
+          + " stopped: run it again, or with --abort."
+    },
+    exitCodeList = {
+      ClientCommand.NO_SUCH_MASTER,
+      "6:interrupted, and the source may be stopped; run the command again, or with --abort"
+    },
+    footer = {
+      "  sentinel standby switchover mymaster --source-profile old.profile",
+      "  sentinel standby switchover mymaster --source-profile old.profile --abort"
+    })
+final class TakeOverCommand extends ClientCommand {
+
+  private static final String UNFINISHED =
+      "the source may be stopped, so that no group takes writes. Run the command again, or with --abort";
+
+  /** Redis counts the commands of its master that have failed on it. */
+  private static final Pattern FAILED_COMMANDS =
+      Pattern.compile("(?m)^unexpected_error_replies:[1-9]");
+
+  private static final long MAX_LAG_MILLIS = 5_000;
+
+  @Mixin private MasterName.Required master = new MasterName.Required();
+
+  @Option(
+      names = "--source-profile",
+      paramLabel = "FILE",
+      description =
+          "A profile with an administrator's logins and the TLS files for the source (default: no login, and no TLS).")
+  private Optional<Path> sourceProfile = Optional.empty();
+
+  @Option(
+      names = "--abort",
+      description = "Let the source write again, unless this group was promoted.")
+  private boolean aborts;
+
+  @Option(
+      names = "--force",
+      description = "Go on although users or settings differ, or a replica of the source is down.")
+  private boolean isForced;
+
+  @Option(names = "--yes", description = "Do not ask.")
+  private boolean yes;
+
+  @Option(names = "--dry-run", description = "Run the checks, but change nothing.")
+  private boolean dryRun;
+
+  @Option(
+      names = "--timeout",
+      paramLabel = "TIME",
+      converter = Durations.Timeout.class,
+      description = "How long the standby may take to receive the last writes (default: 10s).")
+  private long timeoutMillis = 10_000;
+
+  @Override
+  public Integer call() {
+    RoleClient group = new RoleClient(target, master.get(), new Progress(err()));
+    RoleStatus status = group.settled();
+    if (status.role() == Kind.PRIMARY && status.epoch() > 0 && !aborts) {
+      return report(
+          "done",
+          group.name() + " is a primary already; its master is " + group.awaitMaster() + ".");
+    }
+    if (!status.role().isStandby()) {
+      throw notAStandby(status);
+    }
+    SourceFacts facts = group.link().source();
+    try (Source source = Source.open(facts, sourceProfile, group.progress())) {
+      if (!source.master().info().runId().equals(Optional.of(facts.runId()))) {
+        throw new CommandFailedException(
+            "nothing was changed: from here, %s is not the server %s that the link follows. Check --source-profile, or try again if the source has just failed over"
+                .formatted(source.master().address(), facts.address()));
+      }
+      return aborts ? abort(group, source) : switchOver(group, source);
+    }
+  }
+
+  private CommandFailedException notAStandby(RoleStatus status) {
+    return new CommandFailedException(
+        "nothing was changed: %s is %s, and not a standby. Run this command with the standby's profile, or make this group one with 'sentinel standby follow'"
+            .formatted(
+                master.get(), status.role() == Kind.STOPPED ? "a stopped source" : "a primary"));
+  }
+
+  private int abort(RoleClient group, Source source) {
+    if (dryRun) {
+      return report(
+          "dry-run", "The source " + source.master().address() + " would take writes again.");
+    }
+    if (!TakeOver.abort(group, source)) {
+      throw notAStandby(group.status());
+    }
+    return report(
+        "aborted",
+        "The source %s takes writes, and %s is its standby."
+            .formatted(source.master().address(), group.name()));
+  }
+
+  private int switchOver(RoleClient group, Source source) {
+    group.await(TakeOverCommand::whyNotCurrent);
+    source.requireStoppable(isForced);
+    try (Nodes own = Nodes.of(target, group.name())) {
+      check(own, source);
+    }
+    String plan =
+        "the source %s stops taking writes, and %s becomes the primary"
+            .formatted(source.master().address(), group.name());
+    if (dryRun) {
+      return report("dry-run", "The checks have passed. In a switchover, " + plan + ".");
+    }
+    Consent.SCRIPTS_PROCEED.require(plan, yes);
+    RoleStatus from = group.await(TakeOverCommand::whyNotCurrent);
+    InterruptHook hook = InterruptHook.install(() -> warn("interrupted: " + UNFINISHED));
+    try (Nodes own = Nodes.of(target, group.name())) {
+      takeOver(group, own, source, from);
+    } finally {
+      hook.remove();
+    }
+    String head = group.awaitMaster();
+    source
+        .save()
+        .forEach(
+            node ->
+                warn(
+                    "the source's server "
+                        + node
+                        + " cannot save its configuration, and takes writes again if it restarts"));
+    return report(
+        "done",
+        "%s is the primary; its master is %s. The source %s refuses writes."
+            .formatted(group.name(), head, source.master().address()));
+  }
+
+  private static String whyNotCurrent(RoleStatus status) {
+    Optional<LinkStatus> link = status.link();
+    if (status.role() != Kind.STANDBY
+        || status.isChanging()
+        || !status.isLinked()
+        || link.isEmpty()) {
+      return "the standby does not follow its source now";
+    }
+    boolean isCurrent = link.get().lagMillis() >= 0 && link.get().lagMillis() <= MAX_LAG_MILLIS;
+    return isCurrent ? "" : "the standby has not caught up with its source";
+  }
+
+  private void check(Nodes own, Source source) {
+    NodeConnection head = own.master();
+    if (head.info().isIncomplete() || FAILED_COMMANDS.matcher(head.infoText()).find()) {
+      throw new CommandFailedException(
+          "nothing was changed: the head %s has skipped a command of the source, so its data differs. Its log names the command. Upgrade the nodes or load the missing module; then run 'sentinel standby promote' and 'sentinel standby follow --discard' for a full sync"
+              .formatted(head.address()));
+    }
+    if (!head.info()
+        .history()
+        .map(History::id)
+        .equals(source.master().info().history().map(History::id))) {
+      throw new CommandFailedException(
+          "nothing was changed: the source has just failed over; try again");
+    }
+    TakeOverChecks checks;
+    try {
+      checks = TakeOverChecks.of(source.master(), head);
+    } catch (IOException e) {
+      throw NodeConnection.failure("nothing was changed: the comparison with the source", e);
+    }
+    checks.warnings().forEach(this::warn);
+    if (!checks.objections().isEmpty() && !isForced) {
+      throw new CommandFailedException(
+          "nothing was changed:\n"
+              + String.join("\n", checks.objections())
+              + "\nCorrect that, or add --force");
+    }
+    checks.objections().forEach(this::warn);
+  }
+
+  private void takeOver(RoleClient group, Nodes own, Source source, RoleStatus from) {
+    String why = "the standby has changed meanwhile, or no majority of its supervisors agreed";
+    try {
+      if (new TakeOver(group, own, source).run(from, Duration.ofMillis(timeoutMillis))) {
+        return;
+      }
+    } catch (CommandFailedException e) {
+      why = e.text();
+    }
+    // The old connections may be what has failed.
+    try (Source again = Source.open(group.link().source(), sourceProfile, group.progress())) {
+      if (!TakeOver.abort(group, again)) {
+        return; // Only the answer was lost.
+      }
+    } catch (CommandFailedException e) {
+      throw new CommandFailedException(
+          CommandFailedException.IN_DOUBT,
+          why + "\nThen the abort failed: " + e.text() + "\nNow " + UNFINISHED);
+    }
+    throw new CommandFailedException("aborted, and the source takes writes again: " + why);
+  }
+
+  private int report(String outcome, String line) {
+    Map<String, Object> fields = new LinkedHashMap<>();
+    fields.put("master", master.get());
+    fields.put("outcome", outcome);
+    fields.put("message", line);
+    printResult(line, "StandbySwitchover", fields);
+    return 0;
+  }
+}
