@@ -17,6 +17,10 @@ public enum FindingCode {
       Section.DOWN,
       "The master is down and is not being replaced. The text names the obstacle.",
       "Bring the master back with its data, or remove the obstacle."),
+  GROUP_VANISHED(
+      Section.DOWN,
+      "Every node of the group has been down for 10 minutes. The supervisors never remove a group automatically.",
+      "Start its servers. If it was deleted on purpose, run `sentinel remove`."),
 
   MASTER_UNREACHABLE(
       Section.WRITES,

@@ -20,6 +20,7 @@ public record HealthVerdict(PrimaryView master, List<Finding> findings) {
   static HealthVerdict of(MasterFacts facts) {
     PrimaryView master = facts.master();
     List<Finding> found = new ArrayList<>(FaultFindings.of(facts));
+    VanishedGroup.of(facts).ifPresent(found::add);
     found.addAll(CertificateFindings.of(facts, facts.observed().network().at()));
     found.addAll(SetupFindings.of(master, facts.view().voters(master), facts.commands()));
     SetupFindings.tightGuard(facts).ifPresent(found::add);
