@@ -173,6 +173,29 @@ final class GroupCommandsTest {
   }
 
   @Test
+  void statusAndDoctorTakeAPatternAndSummarizeManyGroups() throws Exception {
+    int master = server("");
+    int port = supervisor();
+    for (String name : List.of("shop.a", "shop.b", "blog.a", "blog.?")) {
+      call(port, "SENTINEL", "MONITOR", name, "127.0.0.1", "" + master, "1");
+    }
+    ObjectMapper json = new ObjectMapper();
+
+    assertThat(run("status -p " + port).out()).contains("4 groups: ").doesNotContain(": quorum");
+    assertThat(run("status shop.* -p " + port).out())
+        .contains("shop.a: quorum", "shop.b: quorum")
+        .doesNotContain("blog");
+    assertThat(json.readTree(run("status shop.* --json -p " + port).out()).findPath("masters"))
+        .extracting(group -> group.path("name").asText())
+        .containsExactlyInAnyOrder("shop.a", "shop.b");
+    assertThat(run("doctor *.a -p " + port).out())
+        .contains("shop.a", "blog.a")
+        .doesNotContain("shop.b");
+    assertThat(run("status blog.? -p " + port).out()).contains("blog.?").doesNotContain("blog.a");
+    assertThat(run("status none* -p " + port).status()).isEqualTo(3);
+  }
+
+  @Test
   void aNoteOfDoctorIsNoFindingAndNoObstacleToAFailover() throws Exception {
     int master = server("save 3600 1");
     server("save 3600 1\nreplicaof 127.0.0.1 " + master);

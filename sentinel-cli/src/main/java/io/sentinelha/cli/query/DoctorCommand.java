@@ -35,6 +35,8 @@ import picocli.CommandLine.Mixin;
           + " disk, swap and open files. On data nodes it checks masterauth, ACL users and"
           + " versions, and suggests an upgrade order. Changes nothing.",
       "",
+      "NAME may be a pattern. With more than three groups, equal findings are merged.",
+      "",
       "Against a Redis Sentinel, it checks what that one reports, and lists "
           + "the writes it would lose."
     },
@@ -44,7 +46,11 @@ import picocli.CommandLine.Mixin;
       "5:critical: writes fail, or a fault prevents failovers",
       "6:other findings"
     },
-    footer = {"  sentinel doctor", "  sentinel doctor mymaster --json"})
+    footer = {
+      "  sentinel doctor",
+      "  sentinel doctor mymaster --json",
+      "  sentinel doctor 'shop.*'"
+    })
 public final class DoctorCommand extends ClientCommand {
 
   @Mixin private MasterName.Filter filter = new MasterName.Filter();
@@ -63,8 +69,11 @@ public final class DoctorCommand extends ClientCommand {
       ResultPrinter.json(out(), "FindingList", Map.of("items", problems, "notes", notes));
     } else {
       StatusFormatter text = new StatusFormatter(out(), hasColours());
-      text.problems(problems, "nothing found; supervisors checked: " + survey.reports().size());
-      text.list(notes);
+      int groups = survey.views().size();
+      text.problems(
+          new GroupOverview(groups, problems).merged(),
+          "nothing found; supervisors checked: " + survey.reports().size());
+      text.list(new GroupOverview(groups, notes).merged());
       text.versions(survey);
     }
     return Diagnosis.exitStatus(problems);

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -40,8 +41,14 @@ record GroupStatusReplies(
   }
 
   /** Queries one supervisor, and then all its peers in parallel. */
-  static GroupStatusReplies of(SupervisorClient first, Optional<String> master) {
-    SupervisorStatusReply own = SupervisorStatusReply.of(first, master);
+  static GroupStatusReplies of(SupervisorClient first, Optional<String> nameOrPattern) {
+    Optional<String> master = nameOrPattern.filter(text -> !MasterPattern.isPattern(text));
+    SupervisorStatusReply whole = SupervisorStatusReply.of(first, master);
+    UnaryOperator<SupervisorStatusReply> selection =
+        master.equals(nameOrPattern)
+            ? UnaryOperator.identity()
+            : MasterPattern.of(nameOrPattern.orElseThrow(), whole)::select;
+    SupervisorStatusReply own = selection.apply(whole);
     Map<String, CommandFailedException> silent = new ConcurrentSkipListMap<>();
     List<CompletableFuture<Optional<SupervisorStatusReply>>> asked =
         own.masters().stream()
@@ -52,7 +59,7 @@ record GroupStatusReplies(
             .map(
                 address ->
                     CompletableFuture.supplyAsync(
-                        () -> fetch(first, address, master, own, silent),
+                        () -> fetch(first, address, master, own, silent).map(selection),
                         work -> new Thread(work, "ask").start()))
             .toList();
     return new GroupStatusReplies(

@@ -24,6 +24,9 @@ import picocli.CommandLine.Option;
       "Shows the group as all its supervisors see it, with each problem, its duration"
           + " and a remedy.",
       "",
+      "NAME may be a pattern. With more than three groups, it prints one line for each unhealthy"
+          + " group, merges equal findings, and counts the healthy groups.",
+      "",
       "Also works against Redis Sentinel. Uses colours on a terminal, unless " + "NO_COLOR is set."
     },
     exitCodeList = {
@@ -32,7 +35,11 @@ import picocli.CommandLine.Option;
       "5:critical: writes fail, or a fault prevents failovers",
       "6:degraded: something has failed, but the group still works"
     },
-    footer = {"  sentinel status", "  sentinel status mymaster -h 10.0.0.11 --watch"})
+    footer = {
+      "  sentinel status",
+      "  sentinel status mymaster -h 10.0.0.11 --watch",
+      "  sentinel status 'shop.*'"
+    })
 public final class StatusCommand extends ClientCommand {
 
   private static final Duration REFRESH = Duration.ofSeconds(1);
@@ -68,6 +75,8 @@ public final class StatusCommand extends ClientCommand {
         Diagnosis.of(survey, RemedyConnection.of(spec)).stream()
             .filter(p -> !p.is(Severity.ADVICE))
             .toList();
+    GroupOverview overview = new GroupOverview(survey.views().size(), problems);
+    StatusFormatter text = new StatusFormatter(out, hasColours());
     if (wantsJson()) {
       Map<String, String> silent = new TreeMap<>();
       survey.silent().forEach((address, why) -> silent.put(address, why.text()));
@@ -75,14 +84,16 @@ public final class StatusCommand extends ClientCommand {
           out,
           "GroupStatus",
           Map.of("findings", problems, "supervisors", survey.reports(), "silent", silent));
+    } else if (overview.isNeeded()) {
+      overview.print(text);
+      text.versions(survey);
     } else {
-      StatusFormatter text = new StatusFormatter(out, hasColours());
       text.problems(
           problems,
           survey.reports().get(0).masters().isEmpty()
               ? "no master is monitored"
               : "every master is up and could be failed over");
-      text.groups(survey, problems);
+      text.groups(survey);
     }
     return Diagnosis.exitStatus(problems);
   }

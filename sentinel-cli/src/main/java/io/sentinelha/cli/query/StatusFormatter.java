@@ -15,7 +15,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -23,15 +22,13 @@ import java.util.stream.Stream;
 /** Formats a group's status for the terminal: problems first, then its members. */
 record StatusFormatter(PrintWriter out, boolean hasColours, Terminal terminal) {
 
-  /** With more masters than this, each healthy one gets a single line. */
-  private static final int MAX_DETAILED_MASTERS = 3;
-
   private static final int MAX_PER_CODE = 10;
   private static final int RED = 31;
   private static final int GREEN = 32;
   private static final int YELLOW = 33;
 
   private static final String MARGIN = " ".repeat(10);
+  private static final String CUT = " ...";
   private static final String TO_DO = "to do: ";
 
   StatusFormatter(PrintWriter out, boolean hasColours) {
@@ -51,10 +48,8 @@ record StatusFormatter(PrintWriter out, boolean hasColours, Terminal terminal) {
       if (counts.merge(problem.finding().code(), 1, Integer::sum) > MAX_PER_CODE) {
         continue;
       }
-      String label = String.format("%-8s", problem.label().toUpperCase(Locale.ROOT));
-      int colour = problem.is(Severity.CRITICAL) ? RED : YELLOW;
       print(
-          coloured(colour, label) + "  ",
+          label(problem),
           MARGIN,
           terminal.wrap(TextValidator.visible(problem.sentence()), MARGIN.length()));
       remedy(problem.remedy());
@@ -67,6 +62,25 @@ record StatusFormatter(PrintWriter out, boolean hasColours, Terminal terminal) {
                 "... and %s more of the kind %s; --json has all",
                 count - MAX_PER_CODE,
                 TextValidator.visible(code)));
+  }
+
+  private String label(DiagnosticFinding problem) {
+    String label = String.format("%-8s", problem.label().toUpperCase(Locale.ROOT));
+    return coloured(problem.is(Severity.CRITICAL) ? RED : YELLOW, label) + "  ";
+  }
+
+  /** Prints the text under the problem's label, and cuts it at the terminal's edge. */
+  void oneLine(DiagnosticFinding problem, String text) {
+    String whole = TextValidator.visible(text);
+    boolean fits = whole.length() <= terminal.width() - MARGIN.length();
+    out.println(
+        label(problem)
+            + (fits ? whole : terminal.wrap(whole, MARGIN.length() + CUT.length()).get(0) + CUT));
+  }
+
+  void paragraph(String text) {
+    out.println();
+    terminal.println(out, text);
   }
 
   /** If the remedy does not fit on a line, each of its commands gets lines of its own. */
@@ -120,32 +134,8 @@ record StatusFormatter(PrintWriter out, boolean hasColours, Terminal terminal) {
             .collect(Collectors.joining(", "));
   }
 
-  void groups(GroupStatusReplies survey, List<DiagnosticFinding> problems) {
-    Map<String, List<SupervisorMasterView>> all = survey.views();
-    Set<String> troubled =
-        problems.stream().map(DiagnosticFinding::master).collect(Collectors.toSet());
-    List<Map<String, String>> healthy = new ArrayList<>();
-    all.forEach(
-        (name, views) -> {
-          GroupStatus master = views.get(0).master();
-          if (all.size() <= MAX_DETAILED_MASTERS || troubled.contains(name)) {
-            group(survey, views);
-          } else {
-            healthy.add(summary(name, master));
-          }
-        });
-    if (!healthy.isEmpty()) {
-      out.println();
-      ResultPrinter.table(out, List.of("healthy", "master", "replicas", "supervisors"), healthy);
-      versions(survey);
-    }
-  }
-
-  private static Map<String, String> summary(String name, GroupStatus master) {
-    String address = master.address();
-    String replicas = Integer.toString(master.nodes().size() - 1);
-    String voters = Integer.toString(master.usable());
-    return Map.of("healthy", name, "master", address, "replicas", replicas, "supervisors", voters);
+  void groups(GroupStatusReplies survey) {
+    survey.views().values().forEach(views -> group(survey, views));
   }
 
   private void group(GroupStatusReplies survey, List<SupervisorMasterView> views) {

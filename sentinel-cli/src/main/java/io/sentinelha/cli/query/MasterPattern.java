@@ -1,0 +1,43 @@
+package io.sentinelha.cli.query;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.sentinelha.cli.client.CommandFailedException;
+import io.sentinelha.core.engine.TextValidator;
+import io.sentinelha.resp.Bytes;
+import io.sentinelha.resp.Glob;
+import java.util.function.Predicate;
+
+/** Selects masters by a pattern such as {@code shop.*}, in the syntax of SENTINEL RESET. */
+record MasterPattern(Predicate<String> names) {
+
+  static boolean isPattern(String text) {
+    return text.chars().anyMatch(c -> "*?[".indexOf(c) >= 0);
+  }
+
+  /**
+   * A master that has exactly this name is selected alone. Fails if none of the reply's matches.
+   */
+  static MasterPattern of(String text, SupervisorStatusReply reply) {
+    if (reply.masters().stream().anyMatch(master -> master.name().equals(text))) {
+      return new MasterPattern(text::equals);
+    }
+    Glob glob = Glob.of(Bytes.utf8(text));
+    Predicate<String> names = name -> glob.matches(Bytes.utf8(name));
+    if (reply.masters().stream().noneMatch(master -> names.test(master.name()))) {
+      throw new CommandFailedException(
+          CommandFailedException.NO_SUCH_MASTER,
+          "no master matches '" + TextValidator.visible(text) + "': see 'sentinel masters'");
+    }
+    return new MasterPattern(names);
+  }
+
+  /** The reply without the other masters, also in its JSON. */
+  SupervisorStatusReply select(SupervisorStatusReply reply) {
+    ObjectNode all = (ObjectNode) reply.status().json();
+    ObjectNode json = all.objectNode().setAll(all);
+    ArrayNode kept = json.putArray("masters");
+    reply.masters().stream().filter(m -> names.test(m.name())).forEach(m -> kept.add(m.json()));
+    return new SupervisorStatusReply(reply.address(), json, reply.clockAheadMillis());
+  }
+}
