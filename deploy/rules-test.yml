@@ -1,5 +1,5 @@
 # Each alert must be inactive before its fault, the only one firing during it, and inactive after.
-rule_files: [rules.yml]
+rule_files: [rules.yml, rules-labels.yml]
 evaluation_interval: 1m
 tests:
   - name: one supervisor that cannot reach the master is no outage
@@ -285,6 +285,104 @@ tests:
         expr: *firing
         exp_samples:
           - labels: 'ALERTS{alertname="SentinelDegraded", alertstate="firing", severity="warning", job="sentinel", master_name="m"}'
+            value: 1
+      - { eval_time: 17m, expr: *firing }
+  - name: alerts carry the labels of their group
+    interval: 1m
+    input_series:
+      - { series: 'redis_sentinel_master_status{job="sentinel", instance="a", master_name="shop.a"}', values: '1x4 0x9 1x9' }
+      - { series: 'redis_sentinel_master_status{job="sentinel", instance="a", master_name="m"}', values: '1x4 0x9 1x9' }
+      - { series: 'sentinelha_replica_lag_bytes{job="sentinel", instance="a", master_name="shop.b", replica="r"}', values: '9x4 99000000x9 9x9' }
+      - { series: 'sentinelha_replica_lag_bytes{job="sentinel", instance="a", master_name="shop.b", replica="s"}', values: '9x4 99000000x9 9x9' }
+    promql_expr_test:
+      - { eval_time: 4m, expr: *firing }
+      - eval_time: 12m
+        expr: *firing
+        exp_samples:
+          - labels: 'ALERTS{alertname="SentinelMasterDown", alertstate="firing", severity="critical", job="sentinel", master_name="shop.a", team="shop"}'
+            value: 1
+          - labels: 'ALERTS{alertname="SentinelMasterDown", alertstate="firing", severity="critical", job="sentinel", master_name="m"}'
+            value: 1
+          - labels: 'ALERTS{alertname="SentinelReplicaLagging", alertstate="firing", severity="warning", job="sentinel", master_name="shop.b", replica="r", team="shop"}'
+            value: 1
+          - labels: 'ALERTS{alertname="SentinelReplicaLagging", alertstate="firing", severity="warning", job="sentinel", master_name="shop.b", replica="s", team="shop"}'
+            value: 1
+      - { eval_time: 17m, expr: *firing }
+  - name: a quorum that all groups lose alerts once
+    interval: 1m
+    input_series:
+      - { series: 'redis_sentinel_master_ckquorum_status{job="sentinel", instance="a", master_name="m"}', values: '1x4 0x9 1x9' }
+      - { series: 'sentinelha_failover_possible{job="sentinel", instance="a", master_name="m"}', values: '1x4 0x9 1x9' }
+      - { series: 'sentinelha_master_findings{job="sentinel", instance="a", master_name="m", code="no-majority", severity="critical"}', values: '_x5 1x9 stale' }
+      - { series: 'sentinelha_master_findings{job="sentinel", instance="a", master_name="m", code="supervisor-down", severity="warning"}', values: '_x5 1x9 stale' }
+      - { series: 'redis_sentinel_master_ckquorum_status{job="sentinel", instance="a", master_name="n"}', values: '1x4 0x9 1x9' }
+      - { series: 'sentinelha_failover_possible{job="sentinel", instance="a", master_name="n"}', values: '1x4 0x9 1x9' }
+      - { series: 'sentinelha_master_findings{job="sentinel", instance="a", master_name="n", code="no-majority", severity="critical"}', values: '_x5 1x9 stale' }
+      - { series: 'sentinelha_master_findings{job="sentinel", instance="a", master_name="n", code="supervisor-down", severity="warning"}', values: '_x5 1x9 stale' }
+    promql_expr_test:
+      - { eval_time: 4m, expr: *firing }
+      - eval_time: 12m
+        expr: *firing
+        exp_samples:
+          - labels: 'ALERTS{alertname="SentinelNoQuorum", alertstate="firing", severity="critical", job="sentinel", scope="supervisors"}'
+            value: 1
+      - { eval_time: 17m, expr: *firing }
+  - name: a quorum that only one group lacks is its own problem
+    interval: 1m
+    input_series:
+      - { series: 'redis_sentinel_master_ckquorum_status{job="sentinel", instance="a", master_name="shop.a"}', values: '1x4 0x9 1x9' }
+      - { series: 'redis_sentinel_master_ckquorum_status{job="sentinel", instance="a", master_name="m"}', values: '1x24' }
+    promql_expr_test:
+      - { eval_time: 4m, expr: *firing }
+      - eval_time: 12m
+        expr: *firing
+        exp_samples:
+          - labels: 'ALERTS{alertname="SentinelNoQuorum", alertstate="firing", severity="critical", job="sentinel", master_name="shop.a", team="shop"}'
+            value: 1
+      - { eval_time: 17m, expr: *firing }
+  - name: a supervisor that is down but not scraped alerts once, and hides no other problem
+    interval: 1m
+    input_series:
+      - { series: 'sentinelha_master_findings{job="sentinel", instance="a", master_name="m", code="supervisor-down", severity="warning"}', values: '_x5 1x9 stale' }
+      - { series: 'sentinelha_master_findings{job="sentinel", instance="a", master_name="n", code="supervisor-down", severity="warning"}', values: '_x5 1x9 stale' }
+      - { series: 'sentinelha_master_findings{job="sentinel", instance="a", master_name="m", code="replica-unlinked", severity="warning"}', values: '_x5 1x9 stale' }
+    promql_expr_test:
+      - { eval_time: 4m, expr: *firing }
+      - eval_time: 12m
+        expr: *firing
+        exp_samples:
+          - labels: 'ALERTS{alertname="SentinelDegraded", alertstate="firing", severity="warning", job="sentinel", scope="supervisors"}'
+            value: 1
+          - labels: 'ALERTS{alertname="SentinelDegraded", alertstate="firing", severity="warning", job="sentinel", master_name="m"}'
+            value: 1
+      - { eval_time: 17m, expr: *firing }
+  - name: a supervisor that reaches no data node alerts once
+    interval: 1m
+    input_series:
+      - { series: 'up{job="sentinel", instance="a"}', values: '1x24' }
+      - { series: 'up{job="sentinel", instance="b"}', values: '1x24' }
+      - { series: 'sentinelha_master_findings{job="sentinel", instance="a", master_name="m", code="outage", severity="critical"}', values: '_x5 1x9 stale' }
+      - { series: 'sentinelha_master_findings{job="sentinel", instance="a", master_name="n", code="outage", severity="critical"}', values: '_x5 1x9 stale' }
+    promql_expr_test:
+      - { eval_time: 4m, expr: *firing }
+      - eval_time: 12m
+        expr: *firing
+        exp_samples:
+          - labels: 'ALERTS{alertname="SentinelDegraded", alertstate="firing", severity="warning", job="sentinel", scope="supervisors"}'
+            value: 1
+      - { eval_time: 17m, expr: *firing }
+  - name: the certificate of a supervisor alerts once
+    interval: 1m
+    input_series:
+      - { series: 'sentinelha_supervisor_findings{job="sentinel", instance="b", code="certificate-expiring", severity="warning"}', values: '_x5 1x9 stale' }
+      - { series: 'sentinelha_master_findings{job="sentinel", instance="a", master_name="m", code="certificate-expiring", severity="warning"}', values: '_x5 1x9 stale' }
+      - { series: 'sentinelha_master_findings{job="sentinel", instance="a", master_name="n", code="certificate-expiring", severity="warning"}', values: '_x5 1x9 stale' }
+    promql_expr_test:
+      - { eval_time: 4m, expr: *firing }
+      - eval_time: 12m
+        expr: *firing
+        exp_samples:
+          - labels: 'ALERTS{alertname="SentinelSupervisorProblem", alertstate="firing", severity="warning", job="sentinel", code="certificate-expiring"}'
             value: 1
       - { eval_time: 17m, expr: *firing }
 
