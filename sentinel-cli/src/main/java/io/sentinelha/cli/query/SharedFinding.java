@@ -9,7 +9,10 @@ import java.util.Map;
 /** The equal findings of one or more groups, such as those about a supervisor that is down. */
 record SharedFinding(List<DiagnosticFinding> all) {
 
+  /** A longer list would fill the screen, so only its beginning is shown. */
   private static final int MAX_NAMES = 30;
+
+  private static final int SAMPLE_NAMES = 3;
 
   /** Keeps the order of each finding's first occurrence. */
   static List<SharedFinding> of(List<DiagnosticFinding> problems) {
@@ -41,8 +44,9 @@ record SharedFinding(List<DiagnosticFinding> all) {
     if (names.size() == 1) {
       return first();
     }
-    String listed = String.join(", ", names.subList(0, Math.min(MAX_NAMES, names.size())));
-    String more = names.size() > MAX_NAMES ? " and " + (names.size() - MAX_NAMES) + " more" : "";
+    int shown = names.size() <= MAX_NAMES ? names.size() : SAMPLE_NAMES;
+    String listed = String.join(", ", names.subList(0, shown));
+    String more = shown < names.size() ? " and " + (names.size() - shown) + " more" : "";
     String subject =
         names.size() == groups
             ? "all " + groups + " groups"

@@ -74,7 +74,7 @@ final class GroupOverviewTest {
     assertThat(lines(9, inGroups(2, same), Terminal.UNLIMITED))
         .startsWith("CRITICAL  2 groups (g0, g1): no replica", "          to do: add one");
     assertThat(lines(99, inGroups(40, same), Terminal.UNLIMITED).get(0))
-        .endsWith(" and 10 more): no replica");
+        .endsWith(" and 37 more): no replica");
     assertThat(lines(9, List.of(), Terminal.UNLIMITED))
         .containsExactly("OK  all 9 groups are healthy");
   }
