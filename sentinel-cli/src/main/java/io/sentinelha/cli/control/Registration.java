@@ -21,12 +21,16 @@ import java.util.Set;
  */
 record Registration(String name, Endpoint node, long quorum, SettingArguments settings) {
 
-  private static final String UNRESOLVED = "ERR Invalid IP address or hostname";
-  private static final String LOGIN_REFUSED = "the master refuses the new login";
-
-  /** The beginnings of the failures that end once the rest of a deployment has started. */
+  /** The error replies that end once the rest of a deployment has started. */
   private static final List<String> TEMPORARY =
-      List.of(UNRESOLVED, LOGIN_REFUSED, "NOQUORUM", "NOTINCLUSTER", "BUSY", "UNDECIDED");
+      List.of(
+          "ERR Invalid IP address",
+          "WRONGPASS",
+          "NOAUTH",
+          "NOQUORUM",
+          "NOTINCLUSTER",
+          "BUSY",
+          "UNDECIDED");
 
   static boolean isTemporary(CommandFailedException e) {
     return e.status() == CommandFailedException.UNREACHABLE
@@ -103,7 +107,7 @@ record Registration(String name, Endpoint node, long quorum, SettingArguments se
       if (e.text().startsWith("ERR Duplicate")) {
         return Optional.of(KnownGroup.read(supervisor, name));
       }
-      if (e.text().startsWith(UNRESOLVED)) {
+      if (e.text().startsWith("ERR Invalid IP address")) {
         throw new CommandFailedException(
             "%s: %s must resolve at the supervisors, and a name needs 'sentinel resolve-hostnames yes'"
                 .formatted(e.text(), TextValidator.visible(node.host())));
@@ -139,10 +143,10 @@ record Registration(String name, Endpoint node, long quorum, SettingArguments se
           && !ManualMasterChange.isRefusing(supervisor.request("MASTER", name).map())) {
         throw new CommandFailedException(
             TextValidator.visible(
-                ("%s of the user %s at %s, and would count as down, so nothing was changed. Change"
+                ("%s: the master refuses the new login of the user %s at %s, and would count as down, so nothing was changed. Change"
                         + " the servers' password first, with 'sentinel change-password'. To replace"
                         + " the supervisors' login regardless, use 'sentinel set'")
-                    .formatted(LOGIN_REFUSED, login.user().orElse("default"), master)));
+                    .formatted(refusal.code(), login.user().orElse("default"), master)));
       }
     }
   }
