@@ -13,6 +13,7 @@ import io.sentinelha.server.observe.HostUsage.CpuTime;
 import io.sentinelha.server.observe.InfoFieldProvider;
 import io.sentinelha.server.observe.InfoText;
 import io.sentinelha.server.store.Items;
+import java.util.SplittableRandom;
 
 /** Registers the sections of INFO, and writes Server, CPU, Errorstats and Keyspace. */
 final class InfoSections {
@@ -149,10 +150,12 @@ final class InfoSections {
 
   /** The average TTL of a random sample of keys. */
   private static long averageMillis(DataEngine engine, Database db) {
+    // The engine's secure generator would take most of the time of an INFO.
+    SplittableRandom random = new SplittableRandom(engine.now());
     long sum = 0;
     int count = 0;
     for (int i = 0; i < SAMPLES && db.keys().expiring() > 0; i++) {
-      Object item = db.keys().randomExpiring(engine.random());
+      Object item = db.keys().randomExpiring(random);
       if (item != null && !engine.keys().isExpired(item)) {
         sum += Items.expireAt(item) - engine.now();
         count++;
