@@ -7,6 +7,7 @@ import io.sentinelha.resp.net.NetServer;
 import io.sentinelha.resp.net.NetworkSettings;
 import io.sentinelha.resp.net.RequestPrefetcher;
 import io.sentinelha.resp.server.ListenException;
+import io.sentinelha.resp.server.loop.MemoryShares;
 import io.sentinelha.resp.server.loop.ServerClock;
 import io.sentinelha.server.command.CommandFamilies;
 import io.sentinelha.server.config.ServerConfig;
@@ -15,6 +16,7 @@ import io.sentinelha.server.engine.CommandFamily;
 import io.sentinelha.server.engine.DataEngine;
 import io.sentinelha.server.engine.ShutdownTask.ShutdownOptions;
 import io.sentinelha.server.keyspace.DataSession;
+import io.sentinelha.server.keyspace.Database;
 import io.sentinelha.server.keyspace.KeyPrefetcher;
 import io.sentinelha.server.net.MasterDialer;
 import io.sentinelha.server.net.MigrateCommand;
@@ -48,6 +50,7 @@ public final class DataServer implements AutoCloseable {
   private final Replication replication;
   private final Persistence persistence;
   private final List<HelperThread> helpers;
+  private final WarmUpCondition warmUpCondition = new WarmUpCondition(MemoryShares.ofProcess());
 
   private DataServer(ServerConfig config, IntConsumer end, Consumer<String> onLogLevel)
       throws ServerConfigException, ListenException {
@@ -64,7 +67,7 @@ public final class DataServer implements AutoCloseable {
       persistence = new Persistence(engine, snapshots, syncs);
       persistence.fileSystem(config.fileSystem());
       replication = new Replication(persistence);
-      engine.register(families(sockets, process, replication, persistence));
+      engine.register(families(sockets, process, warmUpCondition, replication, persistence));
       engine.diagnostics().hostUsage(new ProcHostUsage());
       engine.configFile(config.store());
       config.apply(engine.settings());
@@ -130,11 +133,13 @@ public final class DataServer implements AutoCloseable {
   private static List<CommandFamily> families(
       NetworkSettings sockets,
       ProcessSettings process,
+      WarmUpCondition warmUp,
       Replication replication,
       Persistence persistence) {
     List<CommandFamily> families = new ArrayList<>(CommandFamilies.all());
     families.add(registry -> sockets.register(registry.common()));
     families.add(process::register);
+    families.add(warmUp);
     families.add(MigrateCommand::register);
     families.add(IgnoredDirectives::register);
     // Before persistence, so that replicas get a write without waiting for fsync.
@@ -157,7 +162,12 @@ public final class DataServer implements AutoCloseable {
       Persistence persistence = new Persistence(engine, helper, helper);
       ProcessSettings process = new ProcessSettings(level -> {});
       engine.register(
-          families(new NetworkSettings(), process, new Replication(persistence), persistence));
+          families(
+              new NetworkSettings(),
+              process,
+              new WarmUpCondition(MemoryShares.ofProcess()),
+              new Replication(persistence),
+              persistence));
       config.apply(engine.settings());
       if (withFiles) {
         open(engine);
@@ -196,6 +206,27 @@ public final class DataServer implements AutoCloseable {
   public int listen() throws ListenException {
     net.listeners().open(0);
     return net.port();
+  }
+
+  /** Whether this server is a replica that should warm up now. Thread-safe. */
+  public boolean needsWarmUp() {
+    return warmUpCondition.getAsBoolean();
+  }
+
+  /** Frees the data's direct memory now; after {@link #close} that would wait for a collection. */
+  void discardData() {
+    group.execute(
+        () -> {
+          engine.databases().forEach(Database::clear);
+          boolean hasMore = true;
+          while (hasMore) {
+            hasMore = engine.memory().pages().freeOne();
+          }
+        });
+  }
+
+  void createBacklog() {
+    group.execute(replication::createBacklog);
   }
 
   /** Runs a task once the data files are loaded, or now if they are. The task must not block. */

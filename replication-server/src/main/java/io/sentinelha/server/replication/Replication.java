@@ -46,6 +46,7 @@ public final class Replication implements CommandFamily {
 
   private final Persistence persistence;
   private final ReplicationSettings settings = new ReplicationSettings();
+  private @Nullable ReplicationStream stream;
   private @Nullable RoleManager upstream;
   private @Nullable LosslessParticipant participant;
 
@@ -80,6 +81,7 @@ public final class Replication implements CommandFamily {
             participant);
     RoleManager upstream = new RoleManager(parts);
     CoordinatedFailover failover = upstream.failover();
+    this.stream = stream;
     this.upstream = upstream;
     this.participant = participant;
     settings.backlogSize.onChange(stream::trim);
@@ -186,6 +188,11 @@ public final class Replication implements CommandFamily {
                 || command.has(CommandFlag.READONLY)
                 || command.has(CommandFlag.MAY_REPLICATE));
     return aboutKeys ? NO_KEYS : null;
+  }
+
+  /** Starts the backlog without waiting for a replica. */
+  public void createBacklog() {
+    Objects.requireNonNull(stream, "not registered").createIfAbsent();
   }
 
   /** Closes the link to the master and cancels full syncs, at shutdown. */

@@ -28,6 +28,22 @@ record WarmUpConnection(InputStream in, OutputStream out) implements Closeable {
     return line.isEmpty() ? line() : line;
   }
 
+  /** Discards one RESP2 reply; an error reply is thrown. */
+  void skipReply() throws IOException {
+    int type = in.read();
+    String rest = upTo("\r\n");
+    switch (type) {
+      case '-' -> throw new IOException("the server replied: " + rest);
+      case '$' -> in.skipNBytes(rest.equals("-1") ? 0 : Integer.parseInt(rest) + 2);
+      case '*' -> {
+        for (int left = Integer.parseInt(rest); left > 0; left--) {
+          skipReply();
+        }
+      }
+      default -> {}
+    }
+  }
+
   /** Reads through a mark, and returns what precedes it. */
   String upTo(String end) throws IOException {
     StringBuilder all = new StringBuilder();

@@ -1,7 +1,7 @@
 /**
- * The warm-up workload that runs against a data server while the JVM records its start-up archive.
- * {@link io.sentinelha.server.warmup.ServerWarmUp} is the entry point; the server does not depend
- * on this package.
+ * Workloads that make the JVM load and compile the server's code before it is needed. {@link
+ * io.sentinelha.server.warmup.ServerWarmUp} runs while the start-up archive is recorded, and {@link
+ * io.sentinelha.server.warmup.ReplicaWarmUp} while a server is a replica. Both act only as clients.
  */
 @NullMarked
 package io.sentinelha.server.warmup;

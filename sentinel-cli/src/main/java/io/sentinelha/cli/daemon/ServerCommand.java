@@ -12,8 +12,10 @@ import io.sentinelha.resp.config.LongSetting;
 import io.sentinelha.resp.server.ListenException;
 import io.sentinelha.resp.server.loop.MemoryShares;
 import io.sentinelha.server.DataServer;
+import io.sentinelha.server.ScratchServer;
 import io.sentinelha.server.config.ServerConfig;
 import io.sentinelha.server.config.ServerConfigException;
+import io.sentinelha.server.warmup.ReplicaWarmUp;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -70,7 +72,10 @@ public final class ServerCommand implements Callable<Integer> {
     CountDownLatch end = new CountDownLatch(1);
     AtomicInteger status = new AtomicInteger();
     try (DataServer server = start(config, end, status);
-        PidFile pidFile = acceptSignals(server, directory, config)) {
+        PidFile pidFile = acceptSignals(server, directory, config);
+        ReplicaWarmUp warmUp =
+            new ReplicaWarmUp(
+                server::needsWarmUp, ScratchServer::start, ReplicaWarmUp.Pace.USUAL)) {
       log.info(
           "Sentinel HA {} server, PID: {}, port {}",
           Version.text(),
@@ -86,6 +91,7 @@ public final class ServerCommand implements Callable<Integer> {
           () -> {
             log.info("Ready to accept connections");
             systemd.ready("Ready to accept connections");
+            warmUp.start();
           });
       end.await();
       systemd.stopping();
