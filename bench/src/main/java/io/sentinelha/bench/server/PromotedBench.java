@@ -14,8 +14,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -36,6 +38,8 @@ public final class PromotedBench implements Callable<Integer> {
   private static final int CLIENTS = 50;
   private static final int PIPELINE = 16;
   private static final int TIMEOUT_MILLIS = 60_000;
+  private static final int SETTLE_MILLIS = 5_000;
+  private static final LoadGenerator LOAD = new LoadGenerator(CLIENTS, VALUE_BYTES, KEYS);
 
   /** A rate limiter. */
   private static final String SCRIPT =
@@ -60,8 +64,8 @@ public final class PromotedBench implements Callable<Integer> {
   @Option(
       names = "--idle",
       converter = PositiveIntConverter.class,
-      description = "Seconds without load before the promotion.")
-  private int idleSeconds = 10;
+      description = "The most seconds to wait for the warm-up of the bundled replicas.")
+  private int idleSeconds = 140;
 
   @Option(
       names = "--connections",
@@ -86,29 +90,63 @@ public final class PromotedBench implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException {
     Path directory = RunDirectories.create("promoted-bench");
     List<ServerKind> kinds = peers.after(ours.kind());
-    print(
-        Rounds.alternate(
-            rounds, kinds, (kind, n) -> promote(kind, directory.resolve("round" + n))));
+    Map<String, ReplicatedServer> pairs = new LinkedHashMap<>();
+    try {
+      // All pairs wait at the same time, or the waits would take most of the run.
+      for (int round = 1; round <= rounds; round++) {
+        for (ServerKind kind : kinds) {
+          ReplicatedServer pair =
+              ReplicatedServer.start(kind, 1, directory.resolve("round" + round));
+          pairs.put(kind.name() + " " + round, pair);
+          LOAD.run(pair.port(), "set", PIPELINE, KEYS);
+          pair.awaitReplicas();
+          connectRate(pair.port()); // Warms this JVM, or the first contender would pay for that.
+        }
+      }
+      awaitWarmUps(
+          IntStream.rangeClosed(1, rounds)
+              .mapToObj(n -> pairs.get(kinds.get(0).name() + " " + n))
+              .toList());
+      print(
+          Rounds.alternate(
+              rounds,
+              kinds,
+              (kind, n) -> promote(Objects.requireNonNull(pairs.remove(kind.name() + " " + n)))));
+    } finally {
+      pairs.values().forEach(ReplicatedServer::close);
+    }
     return 0;
   }
 
-  private Round promote(ServerKind kind, Path directory) throws IOException, InterruptedException {
-    LoadGenerator load = new LoadGenerator(CLIENTS, VALUE_BYTES, KEYS);
-    try (ReplicatedServer pair = ReplicatedServer.start(kind, 1, directory);
+  private void awaitWarmUps(List<ReplicatedServer> bundled)
+      throws IOException, InterruptedException {
+    printf("waiting up to %d s for the replicas' warm-up%n", idleSeconds);
+    int seconds = 0;
+    int finished = 0;
+    for (; seconds < idleSeconds && finished < bundled.size(); seconds++) {
+      Thread.sleep(1_000);
+      finished = 0;
+      for (ReplicatedServer pair : bundled) {
+        finished += pair.replicaLog().contains("Warm-up finished") ? 1 : 0;
+      }
+    }
+    printf("%d of %d have finished it after %d s%n", finished, bundled.size(), seconds);
+    Thread.sleep(SETTLE_MILLIS);
+  }
+
+  private Round promote(ReplicatedServer pair) throws IOException {
+    try (pair;
         ControlConnection replica = new ControlConnection(pair.replicaPort())) {
-      load.run(pair.port(), "set", PIPELINE, KEYS);
-      pair.awaitReplicas();
-      Thread.sleep(idleSeconds * 1_000L);
       replica.call("REPLICAOF", "NO", "ONE");
       int port = pair.replicaPort();
       Map<String, Double> rates = new LinkedHashMap<>();
       for (int pass = 1; pass <= passes; pass++) {
         rates.put(pass + " connect", connectRate(port));
-        rates.put(pass + " set", load.run(port, "set", PIPELINE, requests).rate());
-        rates.put(pass + " get", load.run(port, "get", PIPELINE, requests).rate());
+        rates.put(pass + " set", LOAD.run(port, "set", PIPELINE, requests).rate());
+        rates.put(pass + " get", LOAD.run(port, "get", PIPELINE, requests).rate());
         List<String> script =
             List.of("EVALSHA", replica.call("SCRIPT", "LOAD", SCRIPT), "1", "limit:__rand_int__");
-        rates.put(pass + " script", load.run(port, script, PIPELINE, requests).rate());
+        rates.put(pass + " script", LOAD.run(port, script, PIPELINE, requests).rate());
       }
       return new Round(ServerKind.label(port), rates);
     }

@@ -55,6 +55,10 @@ final class ReplicatedServer implements AutoCloseable {
     return servers.get(1).port;
   }
 
+  String replicaLog() throws IOException {
+    return servers.get(1).output();
+  }
+
   /** Sends a command to the master, and fails unless the reply is OK. */
   void atMaster(String... words) throws IOException {
     String reply = links.get(0).call(words);
