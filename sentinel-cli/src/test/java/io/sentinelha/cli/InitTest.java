@@ -3,6 +3,7 @@ package io.sentinelha.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.acl.StandardUser;
+import io.sentinelha.proxy.ProxyConfig;
 import io.sentinelha.testkit.NeedsLinux;
 import java.io.IOException;
 import java.io.InputStream;
@@ -80,6 +81,42 @@ final class InitTest {
 
     assertThat(read("2001_db8__1/node.crt")).isNotEqualTo(first);
     certificate("2001_db8__1/node.crt").verify(certificate("2001_db8__4/ca.crt").getPublicKey());
+  }
+
+  @Test
+  void aLinkToAnotherGroupReachesOldAndNewMachines() throws Exception {
+    Path other = group.resolveSibling("other");
+    assertThat(CliResult.of("init", other.toString(), "--hosts", "x.test,y.test,z.test").status())
+        .isZero();
+    succeed("--hosts a.test,b.test,c.test");
+    String script = read("a.test/install.sh");
+
+    String out =
+        succeed(
+            "--source x.test:26379,y.test:26379 --source-master mymaster --source-profile "
+                + other.resolve("profile"));
+    succeed("--hosts d.test --master-host a.test");
+
+    assertThat(out)
+        .contains("standby-link 127.0.0.1:7380 --all", "sh c.test/install.sh")
+        .doesNotContain(Files.readString(other.resolve("secrets/admin")).strip());
+    assertThat(read("a.test/install.sh")).isEqualTo(script);
+    assertThat(read("d.test/sentinel.conf")).contains("standby-link mymaster 127.0.0.1:7380");
+    for (String host : List.of("a.test", "d.test")) {
+      assertThat(read(host + "/source-ca.crt"))
+          .isEqualTo(Files.readString(other.resolve("ca.crt")));
+      Path proxy =
+          Files.writeString(
+              group.resolve(host).resolve("both.conf"),
+              (read(host + "/proxy.conf") + read(host + "/link.conf"))
+                  .replace("/etc/sentinel-ha/", "")
+                  .replaceAll("(?m)-file (.*)$", "-file '" + group.resolve(host) + "/$1'"));
+      assertThat(ProxyConfig.of(List.of(proxy.toString())).describeMasters())
+          .singleElement()
+          .asString()
+          .contains("tls-standby-port 7380");
+    }
+    assertThat(init("--source x.test:1,y.test:2").err()).contains("--source-master");
   }
 
   @Test

@@ -172,6 +172,10 @@ record GroupDirectory(Path root) {
         .toList();
   }
 
+  boolean hasLink() {
+    return Files.exists(secretFile(LinkOptions.CONFIG));
+  }
+
   boolean hasDefaultUser() {
     return users().contains(StandardUser.DEFAULT);
   }

@@ -30,6 +30,10 @@ record GroupPlan(
   static final int SUPERVISOR_PORT = 26379;
   static final int PROXY_PORT = 7379;
   static final int PLAIN_PROXY_PORT = 7378;
+  static final int LINK_PORT = 7380;
+
+  /** Each machine's server reaches the link through the proxy beside it. */
+  static final String LINK_ADDRESS = "127.0.0.1:" + LINK_PORT;
 
   /** Each has the name of its Debian package's user and of its directory in /etc. */
   enum Server {

@@ -20,6 +20,18 @@ record GroupWriter(GroupPlan plan, GroupDirectory directory, Consumer<String> pr
     Files.deleteIfExists(directory.profile());
   }
 
+  /** Replaces the link's files among the secrets, from where every machine gets them. */
+  void saveLink(Map<String, String> files) throws IOException {
+    for (String name : LinkOptions.FILES) {
+      String text = files.get(name);
+      if (text == null) {
+        Files.deleteIfExists(directory.secretFile(name));
+      } else {
+        GroupDirectory.write(directory.secretFile(name), text);
+      }
+    }
+  }
+
   /** Gives all the hosts new certificates, and some of them their other files. */
   void write(List<Host> hosts, List<MachineFiles> machines)
       throws IOException, GeneralSecurityException {
@@ -31,6 +43,9 @@ record GroupWriter(GroupPlan plan, GroupDirectory directory, Consumer<String> pr
         new CertificateAuthority(directory).issue(host, plan.certificateNames(), target);
       }
     }
+    for (Host host : directory.hasLink() ? plan.hosts() : List.<Host>of()) {
+      copyLink(host);
+    }
     for (MachineFiles machine : machines) {
       for (Map.Entry<String, String> file : machine.all().entrySet()) {
         GroupDirectory.write(
@@ -39,6 +54,21 @@ record GroupWriter(GroupPlan plan, GroupDirectory directory, Consumer<String> pr
     }
     GroupDirectory.write(directory.profile(), profile());
     directory.writePlan(plan);
+  }
+
+  /** The script is written again too, because that of an earlier release knows no link. */
+  private void copyLink(Host host) throws IOException {
+    Path machine = directory.machine(host);
+    GroupDirectory.createDirectory(machine);
+    Path script = machine.resolve(MachineFiles.SCRIPT);
+    if (Files.exists(script)) {
+      GroupDirectory.write(script, MachineFiles.updatedScript(Files.readString(script)));
+    }
+    for (String name : LinkOptions.FILES) {
+      if (Files.exists(directory.secretFile(name))) {
+        GroupDirectory.write(machine.resolve(name), Files.readString(directory.secretFile(name)));
+      }
+    }
   }
 
   /** Of an existing profile, which the operator may have edited, only the supervisors change. */

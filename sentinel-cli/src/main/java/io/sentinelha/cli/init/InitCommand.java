@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -52,6 +53,7 @@ import picocli.CommandLine.Spec;
       "  sentinel init orders --hosts 10.0.0.1,10.0.0.2,10.0.0.3",
       "  sentinel init locks --hosts db1,db2,db3 --write-safety lossless",
       "  sentinel init orders --hosts 10.0.0.4 --remove 10.0.0.3",
+      "  sentinel init orders --hosts db1,db2,db3 --source old:6379 --source-profile old.profile",
       "  sentinel init orders --renew --cert-name redis.example.com"
     })
 public final class InitCommand implements Callable<Integer> {
@@ -155,6 +157,8 @@ public final class InitCommand implements Callable<Integer> {
               + " days.")
   private boolean renews;
 
+  @Mixin private LinkOptions linkOptions = new LinkOptions();
+
   @Option(names = "--dry-run", description = "Check and describe, but write nothing.")
   private boolean isDryRun;
 
@@ -183,9 +187,10 @@ public final class InitCommand implements Callable<Integer> {
   private void run(GroupDirectory directory) throws IOException, GeneralSecurityException {
     Optional<GroupPlan> saved = directory.readPlan();
     GroupPlan plan = saved.map(earlier -> extend(earlier, directory)).orElseGet(this::newPlan);
+    Map<String, String> link = link(plan);
     List<Host> missing =
         plan.hosts().stream()
-            .filter(host -> renews || parse(hosts).contains(host))
+            .filter(host -> renews || !link.isEmpty() || parse(hosts).contains(host))
             .filter(
                 host ->
                     saved.filter(earlier -> earlier.hosts().contains(host)).isEmpty()
@@ -202,9 +207,21 @@ public final class InitCommand implements Callable<Integer> {
       if (saved.isEmpty()) {
         writer.createSecrets(hasDefaultUser);
       }
+      if (!link.isEmpty()) {
+        writer.saveLink(link);
+      }
       writer.write(written, machines);
     }
-    print(new NextSteps(plan, directory, written, renews && saved.isPresent()));
+    List<Host> changed = link.isEmpty() ? written : plan.hosts();
+    print(new NextSteps(plan, directory, changed, renews && saved.isPresent(), !link.isEmpty()));
+  }
+
+  private Map<String, String> link(GroupPlan plan) throws IOException {
+    try {
+      return linkOptions.files(plan);
+    } catch (IllegalArgumentException e) {
+      throw usageError(String.valueOf(e.getMessage()));
+    }
   }
 
   private GroupPlan newPlan() {

@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** The text of one machine's configuration files and of its installation script. */
 record MachineFiles(GroupPlan plan, GroupDirectory directory, Host host, Host master) {
@@ -23,7 +24,7 @@ record MachineFiles(GroupPlan plan, GroupDirectory directory, Host host, Host ma
 
   private static final String HOOKS = "hooks.conf";
   private static final String HOOK_PROFILE = "hooks.profile";
-  private static final String OWN_DIRECTORY = "/etc/sentinel-ha";
+  static final String OWN_DIRECTORY = "/etc/sentinel-ha";
 
   /** Each file by its name; the script comes last, and marks the directory as complete. */
   Map<String, String> all() throws IOException, NoSuchAlgorithmException {
@@ -117,6 +118,9 @@ record MachineFiles(GroupPlan plan, GroupDirectory directory, Host host, Host ma
     lines.add(setting("connection-refused-down-after-milliseconds") + " 300");
     lines.add(setting("failover-timeout") + " 60000");
     lines.add(setting("write-safety") + " " + plan.level());
+    if (directory.hasLink()) {
+      lines.add(setting("standby-link") + " " + GroupPlan.LINK_ADDRESS);
+    }
     return lines;
   }
 
@@ -216,6 +220,16 @@ record MachineFiles(GroupPlan plan, GroupDirectory directory, Host host, Host ma
     String settings =
         "marker='%s'\nserver=%s\nis_master=%s"
             .formatted(marker(), plan.server(), host.equals(master));
+    return resource(SCRIPT).replace("# SETTINGS", settings);
+  }
+
+  /** This release's script, with the settings of an earlier one. */
+  static String updatedScript(String earlier) throws IOException {
+    String settings =
+        earlier
+            .lines()
+            .filter(line -> line.matches("(marker|server|is_master)=.*"))
+            .collect(Collectors.joining("\n"));
     return resource(SCRIPT).replace("# SETTINGS", settings);
   }
 

@@ -8,7 +8,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** What the operator runs after {@code init}, for the machines whose files it wrote. */
-record NextSteps(GroupPlan plan, GroupDirectory directory, List<Host> machines, boolean renews) {
+record NextSteps(
+    GroupPlan plan,
+    GroupDirectory directory,
+    List<Host> machines,
+    boolean renews,
+    boolean hasNewLink) {
 
   List<String> installCommands() {
     List<String> commands = new ArrayList<>();
@@ -38,6 +43,10 @@ record NextSteps(GroupPlan plan, GroupDirectory directory, List<Host> machines, 
                     plan.server().configDirectory()));
       }
     }
+    if (hasNewLink) {
+      commands.add(
+          "sentinel set %s standby-link %s --all".formatted(plan.name(), GroupPlan.LINK_ADDRESS));
+    }
     commands.add("sentinel doctor");
     return commands;
   }
@@ -50,6 +59,10 @@ record NextSteps(GroupPlan plan, GroupDirectory directory, List<Host> machines, 
     }
     out.println("\nThen check the group. Its members need about 15 s to find each other:\n");
     checkCommands().forEach(command -> out.println("  " + command));
+    if (hasNewLink) {
+      out.println("\nTo make this group a standby of the source, run:\n");
+      out.println("  sentinel standby follow " + plan.name());
+    }
     out.println(
         "\nApplications connect to "
             + (plan.proxy() ? "port " + GroupPlan.PROXY_PORT + " of any machine, or to " : "")

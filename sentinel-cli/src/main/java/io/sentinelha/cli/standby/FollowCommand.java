@@ -86,7 +86,7 @@ final class FollowCommand extends ClientCommand {
     for (SupervisorClient each : supervisors) {
       if (link.isEmpty() || !group.statusAt(each).linkAddress().equals(link)) {
         throw new CommandFailedException(
-            "every supervisor needs the same standby-link, the address of the proxies' standby-port: run 'sentinel set %s standby-link %s'"
+            "every supervisor needs the same standby-link, the address of the proxies' standby-port: run 'sentinel set %s standby-link %s --all'"
                 .formatted(group.name(), link.isEmpty() ? "HOST:PORT" : link));
       }
     }

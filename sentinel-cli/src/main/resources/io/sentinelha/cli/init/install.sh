@@ -1,7 +1,7 @@
 #!/bin/sh
 # Installs the files of this directory on its machine, and starts the services. Run it as root,
 # after installing the Debian packages. It changes nothing unless all checks pass. It can be run
-# again: once it has succeeded, it only replaces the certificates.
+# again: once it has succeeded, it only replaces the certificates and the link.
 set -eu
 # SETTINGS
 cd "$(dirname "$0")"
@@ -147,6 +147,13 @@ put_configuration() {
   fi
 }
 
+# The link's lines come last in proxy.conf, and so belong to its only master.
+put_link() {
+  [ -f link.conf ] || return 0
+  put sentinel-ha $etc source-ca.crt source.key source.crt link.conf
+  grep -qxF 'include link.conf' $etc/proxy.conf || printf '\ninclude link.conf\n' >>$etc/proxy.conf
+}
+
 conf=/etc/$server/$server.conf server_unit=$server-server
 if [ $server = bundled ]; then conf=$etc/server.conf server_unit=sentinel-ha-server; fi
 # systemd applies drop-ins in the order of their names, so the operator's own win over this one.
@@ -155,7 +162,13 @@ hooks=/etc/systemd/system/$server_unit.service.d/00-sentinel-ha.conf
 [ -d $etc ] || fail "$etc is missing: install the package sentinel-ha first"
 if is_installed $etc/installed && is_installed $etc/sentinel.conf; then
   put_certificates
-  echo "Already installed: replaced only the certificates, if there are any. Delete $PWD, which holds secrets."
+  if [ -f link.conf ] && ! cmp -s link.conf $etc/link.conf; then restart=yes; else restart=; fi
+  put_link
+  if [ -n "$restart" ]; then
+    echo "Restarting sentinel-ha-proxy for its new link"
+    systemctl restart sentinel-ha-proxy || fail "sentinel-ha-proxy did not start: see 'journalctl -u sentinel-ha-proxy'"
+  fi
+  echo "Already installed: replaced only the certificates and the link, if there are any. Delete $PWD, which holds secrets."
   exit 0
 fi
 check_services
@@ -166,6 +179,7 @@ for file in $hooks ${hooks%/*}/sentinel-ha.conf; do
 done
 put_certificates
 put_configuration
+put_link
 units="$server_unit sentinel-ha"
 if [ -f proxy.conf ]; then units="$units sentinel-ha-proxy"; fi
 for unit in $units; do
