@@ -1,7 +1,12 @@
 # README.md describes every value.
+nameOverride: ""
 fullnameOverride: ""
+commonLabels: {}
+commonAnnotations: {}
 clusterDomain: cluster.local
 imagePullSecrets: []
+serviceAccount: {} # For example: { create: true, annotations: {} }
+extraDeploy: []
 
 writeSafety: guarded
 
@@ -32,11 +37,14 @@ tls:
 commonConfiguration: ""
 
 replica:
+  enabled: true # With false, the release has only supervisors, which groups can share.
   replicaCount: 3 # The master included.
   minReplicasToWrite: 1
   persistence: { enabled: true, size: 8Gi, storageClass: "" }
   resources:
     requests: { cpu: 250m, memory: 256Mi }
+  clientResources:
+    requests: { cpu: 10m, memory: 16Mi }
   podAntiAffinityPreset: hard
   nodeSelector: {}
   tolerations: []
@@ -47,7 +55,8 @@ sentinel:
     tag: ""
     pullPolicy: IfNotPresent
   replicaCount: 3
-  masterSet: mymaster
+  masterSet: "" # mymaster; with shared supervisors, NAMESPACE.RELEASE.
+  external: { addresses: [], existingSecret: "", existingSecretPasswordKey: redis-password, settings: "" }
   quorum: 2
   downAfterMilliseconds: 5000
   failoverTimeout: 60000
@@ -77,7 +86,8 @@ proxy:
 
 backup:
   enabled: false
-  volume: {} # For example: { persistentVolumeClaim: { claimName: backups } }
+  volume: {} # For example: { nfs: { server: files.example, path: /backups } }
+  subPath: "" # NAMESPACE.RELEASE
   schedule: "0 3 * * *"
   keep: 7
   maxAge: 26h
@@ -93,4 +103,4 @@ metrics:
   resources:
     requests: { cpu: 10m, memory: 32Mi }
   serviceMonitor: { enabled: false, interval: 15s, additionalLabels: {} }
-  prometheusRule: { enabled: false, additionalLabels: {} }
+  prometheusRule: { enabled: false, additionalLabels: {}, alertLabels: {} }

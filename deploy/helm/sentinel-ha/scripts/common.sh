@@ -1,16 +1,22 @@
 #!/bin/bash
-# A running pod gets the scripts of a newer chart but keeps its variables, so newer ones may be unset.
+# A running pod of chart 1.2.0 gets these scripts but keeps its variables and volumes.
 # shellcheck disable=SC2034
 config=${CONFIG_DIR:-/config} data=${DATA_DIR:-/data} record=${DATA_DIR:-/data}/last-master
-read -ra supervisors <"$config/supervisors"
+if [ -e "$config/supervisors" ]; then list=$config/supervisors; else list=/supervisors/supervisors; fi
+read -ra supervisors <"$list"
 client=("$(command -v valkey-cli || command -v redis-cli)")
 if [ -f /tls/ca.crt ]; then client+=(--tls --cacert /tls/ca.crt --cert /tls/tls.crt --key /tls/tls.key); fi
 
-call() { timeout "${WAIT:-3}" "${client[@]}" -e -h "$1" -p "$2" "${@:3}"; }
+call() {
+  if [[ $SHARED_SUPERVISORS && $2 == 26379 ]]; then local -x REDISCLI_AUTH=$SENTINEL_PASSWORD; fi
+  timeout "${WAIT:-3}" "${client[@]}" -e -h "$1" -p "$2" "${@:3}"
+}
 own_server() { call "${POD_IP:-$OWN_NAME}" 6379 "$@"; }
 sentinel_at() { call "$1" 26379 sentinel "$2" "$MASTER_SET" "${@:3}"; }
-# A pod has several names, which share their first label.
-short() { if [[ $1 == *[a-z]* ]]; then echo "${1%%.*}"; else echo "$1"; fi; }
+# A pod has several names, which share their first label. To shared supervisors it has only one, whose
+# first label can recur in another namespace.
+identity() { if [[ $1 == *[a-z]* && ! $SHARED_SUPERVISORS ]]; then echo "${1%%.*}"; else echo "$1"; fi; }
+is_own_pod() { [[ ! $SHARED_SUPERVISORS || $1 == "${POD%-*}"-+([0-9])."${OWN_NAME#*.}" ]]; }
 
 # ask SUBCOMMAND [ARGUMENT...]: puts a question about this pod to each supervisor, and sets $replies.
 # Fails unless a majority agrees, and then sets $answer, $epoch, $master and a $witness.
@@ -18,12 +24,16 @@ ask() {
   local -A votes=()
   replies='' answer=''
   for supervisor in "${supervisors[@]}"; do
-    if reply=$(sentinel_at "$supervisor" "$1" "$(short "$OWN_NAME"):6379" "${@:2}" 2>&1); then
+    if reply=$(sentinel_at "$supervisor" "$1" "$(identity "$OWN_NAME"):6379" "${@:2}" 2>&1); then
       read -rd '' kind number host _ <<<"$reply"
-      vote="$kind $number $(short "$host")" && votes[$vote]+=x && count=${#votes[$vote]}
+      if [[ $host ]] && ! is_own_pod "$host"; then
+        replies+="${supervisor%%.*}: $MASTER_SET is another group, whose master is $host. Install this one with another sentinel.masterSet."$'\n'
+        continue
+      fi
+      vote="$kind $number $(identity "$host")" && votes[$vote]+=x && count=${#votes[$vote]}
       if ((2 * count > ${#supervisors[@]})); then answer=$kind epoch=$number master=$host witness=$supervisor; fi
     fi
-    replies+="$(short "$supervisor"): ${reply//$'\n'/ }"$'\n'
+    replies+="${supervisor%%.*}: ${reply//$'\n'/ }"$'\n'
   done
   [ -n "$answer" ]
 }
@@ -31,7 +41,7 @@ ask() {
 # The same with this pod's record of the master, which reveals supervisors that have lost their state.
 ask_role() {
   read -r last_epoch last_master 2>/dev/null <"$record"
-  ask "$@" ${last_master:+last "$last_epoch" "$(short "$last_master"):6379"}
+  ask "$@" ${last_master:+last "$last_epoch" "$(identity "$last_master"):6379"}
 }
 
 # A full disk is for the server to report.

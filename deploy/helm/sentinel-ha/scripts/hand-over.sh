@@ -1,5 +1,5 @@
 #!/bin/bash
-# The preStop hook of a data pod, which has 90 seconds: a master switches over first.
+# hand-over.sh [SECONDS]: the preStop hook of a data pod. A master switches over first.
 # shellcheck source=deploy/helm/sentinel-ha/scripts/common.sh
 . "${0%/*}/common.sh"
 until WAIT=6 ask prepare-stop waited $SECONDS; do
@@ -9,8 +9,11 @@ until WAIT=6 ask prepare-stop waited $SECONDS; do
   done
   # Without a majority, the other pods are probably stopping too, and the server must get to save.
   running=0
-  while read -r _ kind _; do if [[ $kind =~ ^(OK|TRYAGAIN|ERR|unknown)$ ]]; then ((++running)); fi; done <<<"$replies"
-  if ((SECONDS >= 60 || 2 * running <= ${#supervisors[@]})); then
+  while read -r _ reply; do
+    # After the pre-delete hook, shared supervisors no longer know the group.
+    if [[ $reply =~ ^(OK|TRYAGAIN|ERR|unknown) && $reply != *'No such master'* ]]; then ((++running)); fi
+  done <<<"$replies"
+  if ((SECONDS >= ${1:-60} || 2 * running <= ${#supervisors[@]})); then
     echo "Stopping, although that may stop writes or cause a failover. See 'sentinel status'."$'\n'"$replies" >&2 && exit 1
   fi
   sleep 0.5

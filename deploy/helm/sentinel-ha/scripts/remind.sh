@@ -6,7 +6,7 @@
 read -r epoch master <"$record" || exit
 agrees() {
   read -r reported <<<"$(sentinel_at "$1" get-master-addr-by-name)"
-  [ "$(short "$reported")" = "$(short "$master")" ]
+  [ "$(identity "$reported")" = "$(identity "$master")" ]
 }
 if ! agrees "${supervisors[0]}" && [[ $(call "$reported" 6379 role 2>&1) == master* && $1 != --force ]]; then
   echo "$reported runs as the master. To keep it, delete $record in the waiting pods. To restore $master, and discard the newer writes, add --force." && exit 1

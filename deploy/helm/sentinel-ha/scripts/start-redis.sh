@@ -1,5 +1,5 @@
 #!/bin/bash
-# Starts a stock server in the role that a majority of the supervisors give it.
+# start-redis.sh [MODULE-DIRECTORY]: starts a stock server in the role that a majority of the supervisors give it.
 trap exit TERM # A first process, as in the pods of earlier charts, would ignore it.
 # shellcheck source=deploy/helm/sentinel-ha/scripts/common.sh
 . "${0%/*}/common.sh"
@@ -9,10 +9,15 @@ case $(<"$config/persistence") in
   rdb) files=$(compgen -G "$data/*.rdb") ;;
 esac
 [ -n "${files:-}" ] || empty=empty
+echo waiting >"${TMPDIR:-/tmp}/start"
 until ask_role start-role waited $SECONDS ${empty:+"$empty"} && [[ $answer =~ master|replica ]]; do
   case $answer in
     failover) sentinel_at "$witness" failover ;;
-    outdated) echo "The supervisors have lost their state: $last_master was the master in epoch $last_epoch. Run 'bash /config/remind.sh' in the data pod with the highest epoch in $record." ;;
+    outdated)
+      echo "The supervisors have lost their state: $last_master was the master in epoch $last_epoch. Run 'bash /config/remind.sh' in the data pod with the highest epoch in $record."
+      # That is usual for a group that is installed again. The delay lets pod 0 start if it was a later master.
+      if [[ $SHARED_SUPERVISORS && $last_master == "$OWN_NAME" && $files ]] && ((++outdated > 10)); then bash "${0%/*}/remind.sh"; fi
+      ;;
     *) [ "$replies" = "${shown:-}" ] || echo "Waiting for a role from a majority of the supervisors:"$'\n'"$replies" ;;
   esac
   shown=$replies && sleep 1
@@ -26,4 +31,7 @@ fi
 [ "$answer" = replica ] || master=
 # Redis has no directive for its zone, which the probe reports instead.
 server=$(command -v valkey-server) || { server=redis-server && unset ZONE; }
-MASTER=$master launch redis-pod.conf "$server" "$config/redis.conf" -
+# The image of Redis 8 loads its modules in the entrypoint, which this script replaces.
+for module in ${1:+"$1"/*.so}; do if [ -s "$module" ]; then modules+=(--loadmodule "$module"); fi; done
+: >"${TMPDIR:-/tmp}/start"
+MASTER=$master launch redis-pod.conf "$server" "$config/redis.conf" "${modules[@]}" -

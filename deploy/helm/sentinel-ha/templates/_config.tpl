@@ -23,7 +23,7 @@ tls-replication yes
 
 {{- define "ha.redisConf" -}}
 {{- $least := int .Values.replica.minReplicasToWrite -}}
-{{- if and (gt $least 0) (ge (add1 $least) (int .Values.replica.replicaCount)) -}}
+{{- if and (gt $least 0) (not (include "ha.isStopped" .)) (ge (add1 $least) (int .Values.replica.replicaCount)) -}}
 {{- fail "replica.replicaCount must exceed replica.minReplicasToWrite by at least 2, or every restart of a replica stops all writes: raise the first, or lower the second" -}}
 {{- end -}}
 {{ include "ha.listen" (list . 6379) }}
@@ -38,6 +38,9 @@ save ""
 min-replicas-to-write {{ $least }}
 min-replicas-max-lag 3
 repl-diskless-sync-delay 0
+{{- with include "ha.maxmemory" . }}
+maxmemory {{ . }}
+{{- end }}
 {{- if include "ha.isLossless" . }}
 {{- if not (and (gt $least 0) (include "ha.isPersistent" .Values.replica)) -}}
 {{- fail (printf "writeSafety %s needs replica.persistence.enabled, and a replica.minReplicasToWrite of at least 1" .Values.writeSafety) -}}
@@ -62,13 +65,35 @@ sync-reads {{ ternary "yes" "no" (eq .Values.writeSafety "linearizable") }}
 {{- end }}
 {{- end }}
 
+{{/* The supervisors' settings for this group, as lines of a setting and its value. */}}
+{{- define "ha.settings" -}}
+{{- $s := .Values.sentinel -}}
+{{- $count := len (include "ha.supervisors" . | splitList " " | compact) -}}
+{{- if and (gt (int $s.quorum) $count) (or $count (not (include "ha.isStopped" .))) -}}
+{{- fail (printf "sentinel.quorum is %v but there are %d supervisors, so no failover could start: lower the quorum, or add supervisors" $s.quorum $count) -}}
+{{- end -}}
+down-after-milliseconds {{ include "ha.duration" $s.downAfterMilliseconds }}
+connection-refused-down-after-milliseconds 1000
+failover-timeout {{ include "ha.duration" $s.failoverTimeout }}
+parallel-syncs {{ $s.parallelSyncs }}
+zone-policy {{ $s.zonePolicy | default "none" }}
+{{- /* The supervisors would overwrite a guard of the user's own. */}}
+{{- $isGuarded := and (gt (int .Values.replica.minReplicasToWrite) 0) (not (regexMatch "(?im)^ *min-(replicas|slaves)-" (default "" .Values.commonConfiguration))) }}
+{{- if or $isGuarded (include "ha.isLossless" .) }}
+write-safety {{ .Values.writeSafety | default "guarded" }}
+min-replicas-to-write {{ .Values.replica.minReplicasToWrite }}
+min-replicas-max-lag 3
+{{- else if include "ha.isShared" . }}
+{{- /* Shared supervisors keep a setting until they are told otherwise. */}}
+write-safety none
+min-replicas-to-write 0
+{{- end }}
+{{- end }}
+
 {{- define "ha.sentinelConf" -}}
 {{- $s := .Values.sentinel -}}
 {{- $name := include "ha.name" . -}}
 {{- $domain := include "ha.domain" . -}}
-{{- if gt (int $s.quorum) (int $s.replicaCount) -}}
-{{- fail (printf "sentinel.quorum is %v but sentinel.replicaCount is %v, so no failover could start: lower the quorum, or add supervisors" $s.quorum $s.replicaCount) -}}
-{{- end -}}
 {{ include "ha.listen" (list . 26379) }}
 {{ include "ha.tlsConf" . }}
 metrics-port 9121
@@ -76,27 +101,22 @@ metrics-bind 0.0.0.0
 metrics-token-file /tokens/http-token
 sentinel resolve-hostnames yes
 sentinel announce-hostnames yes
+{{- with $master := include "ha.master" . }}
 {{- /* This address must never change: a supervisor would take that for an order to forget the master
 that it has saved. So stock servers keep the one that the first chart gave them. */}}
-sentinel monitor {{ $s.masterSet }} {{ $name }}-redis-0.{{ if not (include "ha.isLossless" .) }}{{ $name }}-headless.{{ end }}{{ $domain }} 6379 {{ $s.quorum }}
-sentinel down-after-milliseconds {{ $s.masterSet }} {{ include "ha.duration" $s.downAfterMilliseconds }}
-sentinel connection-refused-down-after-milliseconds {{ $s.masterSet }} 1000
-sentinel failover-timeout {{ $s.masterSet }} {{ include "ha.duration" $s.failoverTimeout }}
-sentinel parallel-syncs {{ $s.masterSet }} {{ $s.parallelSyncs }}
-sentinel zone-policy {{ $s.masterSet }} {{ $s.zonePolicy | default "none" }}
-{{- /* The supervisors would overwrite a guard of the user's own. */}}
-{{- $isGuarded := and (gt (int .Values.replica.minReplicasToWrite) 0) (not (regexMatch "(?im)^ *min-(replicas|slaves)-" (default "" .Values.commonConfiguration))) }}
-{{- if or $isGuarded (include "ha.isLossless" .) }}
-sentinel write-safety {{ $s.masterSet }} {{ .Values.writeSafety | default "guarded" }}
-sentinel min-replicas-to-write {{ $s.masterSet }} {{ .Values.replica.minReplicasToWrite }}
-sentinel min-replicas-max-lag {{ $s.masterSet }} 3
+sentinel monitor {{ $master }} {{ $name }}-redis-0.{{ if not (include "ha.isLossless" $) }}{{ $name }}-headless.{{ end }}{{ $domain }} 6379 {{ $s.quorum }}
+{{- range include "ha.settings" $ | splitList "\n" }}
+sentinel {{ replace " " (print " " $master " ") . }}
 {{- end }}
-{{- if $s.masterService.enabled }}
-kubernetes-label-pods app.kubernetes.io/instance={{ .Release.Name }},app.kubernetes.io/component=redis
 {{- end }}
-{{- if ($s.cluster).enabled }}
+{{- if include "ha.hasMasterService" . }}
+{{- $labels := list }}
+{{- range $key, $value := include "ha.selector" (list . "redis") | fromYaml }}{{ $labels = append $labels (print $key "=" $value) }}{{ end }}
+kubernetes-label-pods {{ join "," $labels }}
+{{- end }}
+{{- if and (include "ha.hasCluster" .) (include "ha.supervisors" .) }}
 cluster.discovery static
-cluster.static.seeds {{ range until (int $s.replicaCount) }}sup@{{ $name }}-sentinel-{{ . }}.{{ $domain }} {{ end }}
+cluster.static.seeds {{ range include "ha.supervisors" . | splitList " " }}sup@{{ . }} {{ end }}
 {{- end }}
 {{ $s.configuration }}
 {{- end }}
@@ -107,9 +127,37 @@ bind * -::*
 metrics-port 9122
 metrics-bind 0.0.0.0
 {{ include "ha.tlsConf" . }}
-master {{ .Values.sentinel.masterSet }}
+master {{ include "ha.master" . }}
 {{ include "ha.listen" (list . 6379) }}
 {{ if include "ha.tlsSecret" . }}tls-{{ end }}replica-port 6380
 hold-timeout {{ include "ha.duration" .Values.sentinel.downAfterMilliseconds | add 10000 | min 86400000 }}
 {{ .Values.proxy.configuration }}
+{{- end }}
+
+{{/* Takes a list: the root, and a component. Its configuration files by name, as YAML. */}}
+{{- define "ha.configFiles" -}}
+{{- $root := first . -}}
+{{- if eq (last .) "redis" -}}
+redis.conf: | {{- include "ha.redisConf" $root | nindent 2 }}
+redis-pod.conf: | {{- include "ha.redisPodConf" $root | nindent 2 }}
+persistence: {{ include "ha.persistence" $root }}
+{{- else if eq (last .) "sentinel" -}}
+sentinel.conf: | {{- include "ha.sentinelConf" $root | nindent 2 }}
+sentinel-pod.conf: | {{- include "ha.sentinelPodConf" $root | nindent 2 }}
+{{- else -}}
+proxy-pod.conf: | {{- include "ha.proxyPodConf" $root | nindent 2 }}
+  include /config/proxy.conf
+proxy.conf: | {{- include "ha.proxyConf" $root | nindent 2 }}
+{{- end }}
+{{- end }}
+
+{{/* The same with the scripts: all that its pods find in /config. */}}
+{{- define "ha.revisionFiles" -}}
+{{ include "ha.configFiles" . }}
+{{ ((first .).Files.Glob "scripts/*").AsConfig }}
+{{- end }}
+
+{{/* The name of the ConfigMap with those files. It changes with them, which replaces the pods. */}}
+{{- define "ha.revision" -}}
+{{ include "ha.name" (first .) }}-{{ last . }}-{{ include "ha.revisionFiles" . | sha256sum | trunc 10 }}
 {{- end }}

@@ -9,13 +9,13 @@ it only for a new release, and only if it sees the cluster, where it will find t
 {{- if not (hasKey .Values "usersSecret") -}}
 {{- $own := printf "%s-service-users" (include "ha.name" .) -}}
 {{- $secret := "" -}}
-{{- if not $auth.enabled -}}
+{{- if not (and $auth.enabled (include "ha.hasData" .)) -}}
 {{- else if $auth.existingUsersSecret -}}
 {{- $secret = $auth.existingUsersSecret -}}
 {{- else if include "ha.isInstalled" . -}}
 {{- if include "ha.runsServiceUsers" . }}{{ $secret = $own }}{{ end -}}
 {{- else if and $auth.serviceUsers (not (include "ha.hasOwnUsers" .)) -}}
-{{- if lookup "v1" "Secret" .Release.Namespace "" }}{{ $secret = $own }}{{ end -}}
+{{- if include "ha.seesCluster" . }}{{ $secret = $own }}{{ end -}}
 {{- end -}}
 {{- /* Many templates ask, so the lookups are made once. */ -}}
 {{- $_ := set .Values "usersSecret" $secret -}}
@@ -41,9 +41,18 @@ PASSWORD_{{ regexReplaceAll "\\W" . "_" | upper }}_{{ sha256sum . | trunc 4 | up
 {{/* Takes a list: the root, and the component. Each gets only the passwords that it needs. */}}
 {{- define "ha.userVariables" -}}
 {{- $root := first . -}}
-{{- $needed := dict "redis" (list "replication" "supervisor" "proxy") "sentinel" (list "supervisor" "peer" "proxy") "proxy" (list "proxy") -}}
+{{- $needed := dict "redis" (list "replication" "supervisor" "proxy") "sentinel" (list "supervisor" "peer" "proxy") "proxy" (list "proxy") "join" (list "supervisor") -}}
 {{- $secret := include "ha.usersSecret" $root -}}
-{{- if not (and $secret (eq (last .) "proxy")) }}
+{{- $external := $root.Values.sentinel.external -}}
+{{- /* The command line logs in at the supervisors with REDISCLI_AUTH, and at data pods with MASTER_PASSWORD. */}}
+{{- $isJob := and (include "ha.isShared" $root) (has (last .) (list "backup" "restore" "join" "leave")) }}
+{{- if include "ha.isShared" $root }}
+- name: {{ ternary "REDISCLI_AUTH" "SENTINEL_PASSWORD" (not (empty $isJob)) }}
+  valueFrom: { secretKeyRef: { name: {{ quote $external.existingSecret }}, key: {{ quote ($external.existingSecretPasswordKey | default "redis-password") }} } }
+{{- end }}
+{{- if $isJob }}
+{{ include "ha.passwordVariable" (list $root "MASTER_PASSWORD") }}
+{{- else if not (and $secret (eq (last .) "proxy")) }}
 {{ include "ha.passwordVariable" (list $root "REDISCLI_AUTH") }}
 {{- end }}
 {{- range ternary (get $needed (last .) | default list) list (not (empty $secret)) }}
@@ -87,7 +96,7 @@ user {{ .name }} on ">{{ printf "${%s}" (include "ha.userVariable" .name) }}" {{
 
 {{/* On a supervisor, an application's user can only look up the master. */}}
 {{- define "ha.sentinelPodConf" -}}
-{{- $master := .Values.sentinel.masterSet -}}
+{{- $master := include "ha.master" . -}}
 sentinel announce-ip "${OWN_NAME}"
 sentinel zone "${ZONE}"
 requirepass "${REDISCLI_AUTH}"
@@ -98,7 +107,7 @@ sentinel sentinel-user peer
 sentinel sentinel-pass "${PEER_PASSWORD}"
 user peer on ">${PEER_PASSWORD}" &* +ping +info +publish +client|setname +sentinel
 user proxy on ">${PROXY_PASSWORD}" &* +hello +subscribe +sentinel|proxy +sentinel|myid +sentinel|sentinels +sentinel|master +sentinel|replicas +sentinel|get-master-addr-by-name
-{{- else }}
+{{- else if $master }}
 sentinel auth-pass {{ $master }} "${REDISCLI_AUTH}"
 {{- end }}
 {{- range .Values.auth.users }}
@@ -107,14 +116,33 @@ user {{ .name }} on ">{{ printf "${%s}" (include "ha.userVariable" .name) }}" &*
 {{- end }}
 
 {{- define "ha.proxyPodConf" -}}
+sentinels ${SENTINELS}
 zone "${ZONE}"
-{{- if include "ha.usersSecret" . }}
+{{- if include "ha.isShared" . }}
+sentinel-pass "${SENTINEL_PASSWORD}"
+{{- else if include "ha.usersSecret" . }}
 sentinel-user proxy
 sentinel-pass "${PROXY_PASSWORD}"
+{{- else }}
+sentinel-pass "${REDISCLI_AUTH}"
+{{- end }}
+{{- if include "ha.usersSecret" . }}
 masteruser proxy
 masterauth "${PROXY_PASSWORD}"
 {{- else }}
-sentinel-pass "${REDISCLI_AUTH}"
 masterauth "${REDISCLI_AUTH}"
 {{- end }}
+{{- end }}
+
+{{/* What the join Job tells shared supervisors. */}}
+{{- define "ha.joinConf" -}}
+{{- if include "ha.usersSecret" . -}}
+auth-user supervisor
+auth-pass "${SUPERVISOR_PASSWORD}"
+{{- else -}}
+auth-pass "{{ if .Values.auth.enabled }}${MASTER_PASSWORD}{{ end }}"
+{{- end }}
+quorum {{ .Values.sentinel.quorum }}
+{{ include "ha.settings" . }}
+{{ .Values.sentinel.external.settings }}
 {{- end }}

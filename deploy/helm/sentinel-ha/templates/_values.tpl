@@ -1,25 +1,7 @@
 {{/*
-Names, and answers that several templates need from the values. "helm upgrade --reuse-values" keeps
-the defaults of an older chart, so a value that was added later may be absent with its parents.
+Answers that several templates need from the values. "helm upgrade --reuse-values" keeps the
+defaults of an older chart, so a value that was added later may be absent with its parents.
 */}}
-
-{{- define "ha.name" -}}
-{{ .Values.fullnameOverride | default .Release.Name | trunc 42 | trimSuffix "-" }}
-{{- end }}
-
-{{/* What follows a Service's name in DNS. Each data pod and supervisor has a Service of its name. */}}
-{{- define "ha.domain" -}}
-{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}
-{{- end }}
-
-{{/* Takes a list: the root, and the component. Their own name keeps proxies out of the headless Service. */}}
-{{- define "ha.labels" -}}
-app.kubernetes.io/name: sentinel-ha{{ if eq (last .) "proxy" }}-proxy{{ end }}
-app.kubernetes.io/instance: {{ (first .).Release.Name | quote }}
-{{- with last . }}
-app.kubernetes.io/component: {{ . }}
-{{- end }}
-{{- end }}
 
 {{/* YAML has already changed an unquoted 12345678 or 0123, so the original text is lost. */}}
 {{- define "ha.password" -}}
@@ -36,16 +18,70 @@ app.kubernetes.io/component: {{ . }}
 {{ mul $number (get (dict "s" 1000 "m" 60000 "h" 3600000) $unit | default 1) }}
 {{- end }}
 
+{{/* False in a release of only supervisors. */}}
+{{- define "ha.hasData" -}}
+{{ if dig "enabled" true .Values.replica }}true{{ end }}
+{{- end }}
+
+{{/* Whether the group uses the supervisors of another release. */}}
+{{- define "ha.isShared" -}}
+{{ if (.Values.sentinel.external).addresses }}true{{ end }}
+{{- end }}
+
+{{/* The kinds of pods that this release runs. */}}
+{{- define "ha.components" -}}
+{{- $all := dict "redis" (include "ha.hasData" .) "sentinel" (not (include "ha.isShared" .)) "proxy" (include "ha.hasProxy" .) -}}
+{{- $present := list -}}
+{{- range $component, $isPresent := $all }}{{ if $isPresent }}{{ $present = append $present $component }}{{ end }}{{ end -}}
+{{ join " " $present }}
+{{- end }}
+
+{{/* The values of each StatefulSet, by component, as JSON. */}}
+{{- define "ha.statefulSets" -}}
+{{- $sets := dict -}}
+{{- if include "ha.hasData" . }}{{ $_ := set $sets "redis" .Values.replica }}{{ end -}}
+{{- if not (include "ha.isShared" .) }}{{ $_ := set $sets "sentinel" .Values.sentinel }}{{ end -}}
+{{ toJson $sets }}
+{{- end }}
+
 {{- define "ha.supervisors" -}}
+{{- if include "ha.isShared" . -}}
+{{ join " " .Values.sentinel.external.addresses | replace ":26379" "" }}
+{{- else -}}
 {{- range $i := until (int .Values.sentinel.replicaCount) }}{{ if $i }} {{ end }}{{ include "ha.name" $ }}-sentinel-{{ $i }}.{{ include "ha.domain" $ }}{{ end }}
+{{- end }}
 {{- end }}
 
 {{- define "ha.isInstalled" -}}
 {{ if lookup "apps/v1" "StatefulSet" .Release.Namespace (printf "%s-redis" (include "ha.name" .)) }}true{{ end }}
 {{- end }}
 
+{{/* False for "helm template" and Argo CD, whose lookups find nothing. */}}
+{{- define "ha.seesCluster" -}}
+{{ if lookup "apps/v1" "StatefulSet" .Release.Namespace "" }}true{{ end }}
+{{- end }}
+
+{{/* Whether the group is scaled to zero. */}}
+{{- define "ha.isStopped" -}}
+{{ if eq (int .Values.replica.replicaCount) 0 }}true{{ end }}
+{{- end }}
+
 {{- define "ha.hasProxy" -}}
-{{ if (.Values.proxy).enabled }}true{{ end }}
+{{ if and (.Values.proxy).enabled (include "ha.hasData" .) }}true{{ end }}
+{{- end }}
+
+{{/* Shared supervisors may not label the pods of other namespaces. */}}
+{{- define "ha.hasMasterService" -}}
+{{ if and .Values.sentinel.masterService.enabled (include "ha.hasData" .) (not (include "ha.isShared" .)) }}true{{ end }}
+{{- end }}
+
+{{/* Only a cluster passes a new group on to all its members. */}}
+{{- define "ha.hasCluster" -}}
+{{ if or (.Values.sentinel.cluster).enabled (not (or (include "ha.hasData" .) (include "ha.hasDiscovery" .))) }}true{{ end }}
+{{- end }}
+
+{{- define "ha.hasDiscovery" -}}
+{{ if regexMatch "(?im)^ *cluster[.]discovery +.?k8s" (default "" .Values.sentinel.configuration) }}true{{ end }}
 {{- end }}
 
 {{/* Whether the data pods run the bundled server. */}}
@@ -80,7 +116,7 @@ app.kubernetes.io/component: {{ . }}
 {{- end }}
 
 {{- define "ha.dataImage" -}}
-image: "{{ include "ha.repository" (list . .Values.image.repository) }}:{{ .Values.image.tag }}"
+image: "{{ include "ha.repository" (list . .Values.image.repository) }}:{{ .Values.image.tag }}{{ with .Values.image.digest }}@{{ . }}{{ end }}"
 imagePullPolicy: {{ .Values.image.pullPolicy }}
 {{- end }}
 
@@ -89,6 +125,11 @@ imagePullPolicy: {{ .Values.image.pullPolicy }}
 {{- if regexMatch "^(0[.]2|1[.][01])[.][0-9]+$" $tag -}}
 {{- fail (printf "sentinel.image.tag is %s, but this chart's data pods need supervisors of 1.2.0 or later: remove the tag, or raise it" $tag) -}}
 {{- end -}}
-image: "{{ include "ha.repository" (list . .Values.sentinel.image.repository) }}:{{ $tag }}"
+image: "{{ include "ha.repository" (list . .Values.sentinel.image.repository) }}:{{ $tag }}{{ with .Values.sentinel.image.digest }}@{{ . }}{{ end }}"
 imagePullPolicy: {{ .Values.sentinel.image.pullPolicy }}
+{{- end }}
+
+{{/* For the containers that run only the command-line client of Redis. */}}
+{{- define "ha.clientResources" -}}
+{{ .Values.replica.clientResources | default (dict "requests" (dict "cpu" "10m" "memory" "16Mi")) | toJson }}
 {{- end }}

@@ -1,15 +1,12 @@
 {{- if .Values.pdb.create }}
-{{- $components := list "redis" "sentinel" }}
-{{- if include "ha.hasProxy" . }}{{ $components = append $components "proxy" }}{{ end }}
-{{- range $components }}
+{{- range include "ha.components" . | splitList " " }}
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
-metadata:
-  name: {{ include "ha.name" $ }}-{{ . }}
+{{ include "ha.metadata" (dict "root" $ "suffix" . "component" .) }}
 spec:
   maxUnavailable: {{ $.Values.pdb.maxUnavailable }}
   selector:
-    matchLabels: {{- include "ha.labels" (list $ .) | nindent 6 }}
+    matchLabels: {{- include "ha.selector" (list $ .) | nindent 6 }}
 {{- end }}
 {{- end }}

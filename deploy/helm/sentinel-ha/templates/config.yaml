@@ -1,22 +1,54 @@
-{{- $name := include "ha.name" . -}}
+{{- $name := include "ha.name" . }}
+{{- $components := include "ha.components" . | splitList " " }}
+{{- /* The ConfigMaps that pods have now. A pod must find its own until it is replaced. */}}
+{{- $mounted := dict }}
+{{- range (lookup "v1" "Pod" .Release.Namespace "").items }}
+{{- $component := dig "metadata" "labels" "app.kubernetes.io/component" "" . }}
+{{- range ternary .spec.volumes list (has $component $components) }}
+{{- if regexMatch (printf "^%s(-%s-[0-9a-f]{10})?$" $name $component) ((.configMap).name | default "") }}
+{{- $_ := set $mounted .configMap.name $component }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- $files := dict }}
+{{- range $components }}{{ $files = merge $files (print (include "ha.configFiles" (list $ .)) "\n" | fromYaml) }}{{ end }}
+{{- if hasKey $mounted $name }}
+{{- range $file, $text := (lookup "v1" "ConfigMap" .Release.Namespace $name).data }}
+{{- if regexMatch "[.]conf$|^persistence$" $file }}{{ $_ := set $files $file $text }}{{ end }}
+{{- end }}
+{{- end }}
+# For jobs, and for pods of chart 1.2.0 or earlier, which have no ConfigMap of their revision.
 apiVersion: v1
 kind: ConfigMap
-metadata:
-  name: {{ $name }}
-data:
-  sentinel.conf: | {{- include "ha.sentinelConf" . | nindent 4 }}
-  redis.conf: | {{- include "ha.redisConf" . | nindent 4 }}
-  sentinel-pod.conf: | {{- include "ha.sentinelPodConf" . | nindent 4 }}
-  redis-pod.conf: | {{- include "ha.redisPodConf" . | nindent 4 }}
-  persistence: {{ include "ha.persistence" . }}
-  {{- if include "ha.hasProxy" . }}
-  proxy-pod.conf: |
-    sentinels {{ include "ha.supervisors" . | replace " " ":26379 " }}:26379
-    {{- include "ha.proxyPodConf" . | nindent 4 }}
-    include /config/proxy.conf
-  proxy.conf: | {{- include "ha.proxyConf" . | nindent 4 }}
+{{ include "ha.metadata" (dict "root" . "annotations" (dict "sentinelha.io/maxmemory-percent" (include "ha.maxmemoryPercent" .))) }}
+data: {{- toYaml $files | nindent 2 }}
+  {{- if include "ha.isShared" . }}
+  join.conf: | {{- include "ha.joinConf" . | nindent 4 }}
   {{- end }}
-  # Not in the pods' environment, so that scaling the supervisors does not restart the data pods.
   supervisors: |
     {{ include "ha.supervisors" . }}
   {{- (.Files.Glob "scripts/*").AsConfig | nindent 2 }}
+---
+# Not part of a revision, so that scaling the supervisors restarts no other pods.
+apiVersion: v1
+kind: ConfigMap
+{{ include "ha.metadata" (dict "root" . "suffix" "supervisors") }}
+data:
+  supervisors: |
+    {{ include "ha.supervisors" . }}
+{{- $revisions := dict }}
+{{- range $revision, $component := omit $mounted $name }}
+{{- with (lookup "v1" "ConfigMap" $.Release.Namespace $revision).data }}{{ $_ := set $revisions $revision (toYaml .) }}{{ end }}
+{{- end }}
+{{- range $components }}
+{{- $_ := set $revisions (include "ha.revision" (list $ .)) (include "ha.revisionFiles" (list $ .) | fromYaml | toYaml) }}
+{{- end }}
+{{- range $revision, $data := $revisions }}
+---
+apiVersion: v1
+kind: ConfigMap
+{{- /* Argo CD sees no pods here, so it deletes an earlier revision only after a healthy rollout. */}}
+{{ include "ha.metadata" (dict "root" $ "name" $revision "annotations" (dict "argocd.argoproj.io/sync-options" "PruneLast=true")) }}
+immutable: true
+data: {{- $data | nindent 2 }}
+{{- end }}

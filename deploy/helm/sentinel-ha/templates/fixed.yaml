@@ -1,4 +1,4 @@
-{{- /* What no upgrade may change. Argo CD renders without lookups, but applies this object first. */}}
+{{- /* What no upgrade may change. Argo CD renders without lookups, but applies these objects first. */}}
 {{- $name := include "ha.name" . }}
 {{- $isLossless := not (empty (include "ha.isLossless" .)) }}
 {{- $hasUsers := toString (not (empty (include "ha.usersSecret" .))) }}
@@ -11,12 +11,38 @@
 {{- fail (printf "service users cannot be turned on or off, because old and new pods could not log in to each other: keep auth.enabled, auth.existingUsersSecret and the Secret %s-service-users as they were" $name) }}
 {{- end }}
 {{- end }}
+{{- $master := include "ha.master" . }}
+{{- $isShared := not (empty (include "ha.isShared" .)) }}
+{{- with (lookup "apps/v1" "StatefulSet" .Release.Namespace (print $name "-redis")).spec | default (lookup "apps/v1" "StatefulSet" .Release.Namespace (print $name "-sentinel")).spec }}
+{{- $variables := dict }}
+{{- range (first .template.spec.containers).env }}{{ $_ := set $variables .name .value }}{{ end }}
+{{- if or (ne (hasKey $variables "SHARED_SUPERVISORS") $isShared) (ne (hasKey $variables "MASTER_SET") (ne $master "")) }}
+{{- fail "replica.enabled and sentinel.external.addresses cannot be turned on or off, because the pods would lose their supervisors: install a new release, and import the data" }}
+{{- end }}
+{{- if ne (get $variables "MASTER_SET") $master }}
+{{- fail (printf "sentinel.masterSet cannot change to %s, because the supervisors would forget which pod is the master: set it to %s" $master $variables.MASTER_SET) }}
+{{- end }}
+{{- with get .selector.matchLabels "app.kubernetes.io/name" }}
+{{- if ne . (include "ha.appName" $) }}
+{{- fail (printf "nameOverride cannot change, because Kubernetes cannot change a selector: the pods of %s have the name %s" $name .) }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- $first := dict "argocd.argoproj.io/sync-wave" "-1" }}
 apiVersion: v1
 kind: ConfigMap
-metadata:
-  name: {{ $name }}-fixed
-  annotations: { argocd.argoproj.io/sync-wave: "-1" }
+{{ include "ha.metadata" (dict "root" . "suffix" "fixed" "annotations" $first) }}
 immutable: true
 data:
   server: {{ ternary "bundled" "stock" $isLossless }}
   service-users: {{ quote $hasUsers }}
+---
+# A second one, because existing releases cannot add a key to the first.
+apiVersion: v1
+kind: ConfigMap
+{{ include "ha.metadata" (dict "root" . "suffix" "fixed-names" "annotations" $first) }}
+immutable: true
+data:
+  master: {{ quote $master }}
+  name-label: {{ include "ha.appName" . | quote }}
+  shared-supervisors: {{ quote $isShared }}

@@ -1,17 +1,17 @@
 {{- $name := include "ha.name" . }}
 {{- $metrics := .Values.metrics }}
-{{- $monitors := dict $name (list "sentinel" "http") }}
+{{- $rule := $metrics.prometheusRule | default dict }}
+{{- $monitors := dict }}
+{{- if not (include "ha.isShared" .) }}{{ $_ := set $monitors $name (list "sentinel" "http") }}{{ end }}
 {{- if include "ha.hasProxy" . }}{{ $_ := set $monitors (print $name "-proxy") (list "proxy" "http") }}{{ end }}
-{{- if $metrics.enabled }}
+{{- if and $metrics.enabled (include "ha.hasData" .) }}
 {{- $_ := set $monitors (print $name "-metrics") (list "metrics" "metrics") }}
 apiVersion: v1
 kind: Service
-metadata:
-  name: {{ $name }}-metrics
-  labels: {{- include "ha.labels" (list . "metrics") | nindent 4 }}
+{{ include "ha.metadata" (dict "root" . "suffix" "metrics" "component" "metrics") }}
 spec:
   publishNotReadyAddresses: true
-  selector: {{- include "ha.labels" (list . "redis") | nindent 4 }}
+  selector: {{- include "ha.selector" (list . "redis") | nindent 4 }}
   ports: [{ name: metrics, port: 9121 }]
 {{- end }}
 {{- if $metrics.serviceMonitor.enabled }}
@@ -19,21 +19,32 @@ spec:
 ---
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
-metadata:
-  name: {{ $monitor }}
-  labels: {{ toJson ($metrics.serviceMonitor.additionalLabels | default dict) }}
+{{ include "ha.metadata" (dict "root" $ "name" $monitor "labels" $metrics.serviceMonitor.additionalLabels) }}
 spec:
   selector:
-    matchLabels: {{- include "ha.labels" (list $ (first $target)) | nindent 6 }}
+    matchLabels: {{- include "ha.selector" (list $ (first $target)) | nindent 6 }}
   endpoints: [{ port: {{ last $target }}, interval: {{ $metrics.serviceMonitor.interval }} }]
 {{- end }}
 {{- end }}
-{{- if ($metrics.prometheusRule).enabled }}
+{{- if $rule.enabled }}
 ---
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
-metadata:
-  name: {{ $name }}
-  labels: {{ toJson ($metrics.prometheusRule.additionalLabels | default dict) }}
+{{ include "ha.metadata" (dict "root" . "labels" $rule.additionalLabels) }}
 spec: {{- .Files.Get "files/rules.yml" | nindent 2 }}
+{{- end }}
+{{- if and $rule.alertLabels (include "ha.hasData" .) }}
+{{- /* Releases with their own supervisors can have the same master's name. */}}
+{{- $job := ternary "" (printf ", job=\"%s-sentinel\"" $name) (not (empty (include "ha.isShared" .))) }}
+---
+apiVersion: monitoring.coreos.com/v1
+kind: PrometheusRule
+{{ include "ha.metadata" (dict "root" . "suffix" "labels" "labels" ($rule.additionalLabels | default $metrics.serviceMonitor.additionalLabels)) }}
+spec:
+  groups:
+    - name: {{ $name }}-labels
+      rules:
+        - record: master:sentinelha_labels:group
+          expr: {{ printf "master:sentinelha_monitored:group{master_name=%q%s}" (include "ha.master" .) $job | quote }}
+          labels: {{ toJson $rule.alertLabels }}
 {{- end }}

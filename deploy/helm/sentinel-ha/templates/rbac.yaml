@@ -1,26 +1,33 @@
-{{- $name := include "ha.name" . -}}
+{{- $name := include "ha.name" . }}
+{{- $account := .Values.serviceAccount | default dict }}
+{{- $subject := include "ha.serviceAccount" . }}
+{{- if and (dig "create" true $account) (or $account (not (include "ha.isShared" .))) }}
 apiVersion: v1
 kind: ServiceAccount
-metadata: { name: {{ $name }} }
-{{- if regexMatch "(?im)^ *cluster[.]discovery +.?k8s" (default "" .Values.sentinel.configuration) }}
+{{ include "ha.metadata" (dict "root" . "name" $subject "annotations" $account.annotations) }}
+{{- end }}
+{{- if and (eq $subject "default") (or (include "ha.hasDiscovery" .) (include "ha.hasMasterService" .)) }}
+{{- fail "every pod of the namespace would get the supervisors' permissions: set serviceAccount.name, or serviceAccount.create=true" }}
+{{- end }}
+{{- if include "ha.hasDiscovery" . }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
-metadata: { name: {{ $name }}-discovery }
+{{ include "ha.metadata" (dict "root" . "suffix" "discovery") }}
 rules:
   - { apiGroups: [discovery.k8s.io], resources: [endpointslices], verbs: [list] }
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: { name: {{ $name }}-discovery }
+{{ include "ha.metadata" (dict "root" . "suffix" "discovery") }}
 roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: {{ $name }}-discovery }
-subjects: [{ kind: ServiceAccount, name: {{ $name }}, namespace: {{ quote .Release.Namespace }} }]
+subjects: [{ kind: ServiceAccount, name: {{ $subject }}, namespace: {{ quote .Release.Namespace }} }]
 {{- end }}
-{{- if .Values.sentinel.masterService.enabled }}
+{{- if include "ha.hasMasterService" . }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
-metadata: { name: {{ $name }} }
+{{ include "ha.metadata" (dict "root" .) }}
 rules:
   - { apiGroups: [""], resources: [pods], verbs: [list] }
   - apiGroups: [""]
@@ -34,7 +41,7 @@ rules:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: { name: {{ $name }} }
+{{ include "ha.metadata" (dict "root" .) }}
 roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: {{ $name }} }
-subjects: [{ kind: ServiceAccount, name: {{ $name }}, namespace: {{ quote .Release.Namespace }} }]
+subjects: [{ kind: ServiceAccount, name: {{ $subject }}, namespace: {{ quote .Release.Namespace }} }]
 {{- end }}

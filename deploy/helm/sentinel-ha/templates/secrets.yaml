@@ -2,20 +2,18 @@
 {{- if and .Values.auth.enabled (not .Values.auth.existingSecret) }}
 apiVersion: v1
 kind: Secret
-metadata:
-  name: {{ $name }}
+{{ include "ha.metadata" (dict "root" .) }}
 stringData:
   {{ .Values.auth.existingSecretPasswordKey }}: {{ include "ha.password" . | quote }}
 {{- end }}
-{{- if not .Values.auth.existingTokenSecret }}
+{{- /* An upgrade that names a generated Secret as the existing one would otherwise delete it. */}}
+{{- $keep := dict "helm.sh/resource-policy" "keep" }}
+{{- if not (or .Values.auth.existingTokenSecret (include "ha.isShared" .)) }}
 {{- $existing := (lookup "v1" "Secret" .Release.Namespace (include "ha.tokenSecret" .)).data | default dict }}
 ---
 apiVersion: v1
 kind: Secret
-metadata:
-  name: {{ include "ha.tokenSecret" . }}
-  # An upgrade that names it as the existing Secret would otherwise delete it.
-  annotations: { helm.sh/resource-policy: keep }
+{{ include "ha.metadata" (dict "root" . "name" (include "ha.tokenSecret" .) "annotations" $keep) }}
 data:
   {{- range list "http-token" "cluster-secret" }}
   {{ . }}: {{ get $existing . | default (randAlphaNum 48 | b64enc) }}
@@ -26,9 +24,7 @@ data:
 ---
 apiVersion: v1
 kind: Secret
-metadata:
-  name: {{ include "ha.usersSecret" . }}
-  annotations: { helm.sh/resource-policy: keep }
+{{ include "ha.metadata" (dict "root" . "name" (include "ha.usersSecret" .) "annotations" $keep) }}
 data:
   {{- range list "replication" "supervisor" "peer" "proxy" }}
   {{ . }}: {{ get $existing . | default (randAlphaNum 48 | b64enc) }}
@@ -38,8 +34,7 @@ data:
 ---
 apiVersion: cert-manager.io/v1
 kind: Certificate
-metadata:
-  name: {{ $name }}
+{{ include "ha.metadata" (dict "root" .) }}
 spec:
   secretName: {{ include "ha.tlsSecret" . }}
   issuerRef: {{ toJson .Values.tls.certManager.issuerRef }}
@@ -52,7 +47,7 @@ spec:
     - {{ $name }}-{{ . }}.{{ $.Release.Namespace }}
     - {{ $name }}-{{ . }}.{{ $.Release.Namespace }}.svc
     {{- end }}
-    {{- range $component, $values := dict "redis" .Values.replica "sentinel" .Values.sentinel }}
+    {{- range $component, $values := include "ha.statefulSets" . | fromJson }}
     {{- range until (int $values.replicaCount) }}{{ $services = append $services (print $name "-" $component "-" .) }}{{ end }}
     {{- end }}
     {{- /* The first stock master is known by this name until its first switchover. */}}

@@ -1,5 +1,6 @@
+{{- if not (include "ha.isShared" .) }}
 {{- $s := .Values.sentinel }}
-{{- $pod := dict "root" . "component" "sentinel" "values" $s "config" (print (include "ha.sentinelConf" .) (include "ha.sentinelPodConf" .)) }}
+{{- $pod := dict "root" . "component" "sentinel" "values" $s }}
 {{ include "ha.statefulSet" $pod }}
         - name: sentinel
           {{- include "ha.ownImage" . | nindent 10 }}
@@ -8,16 +9,14 @@
           resources: {{ toJson $s.resources }}
           # In a drain, this supervisor may be leading the switchover of the master on its node.
           lifecycle: { preStop: { exec: { command: [sleep, "5"] } } }
-          startupProbe: { httpGet: { path: /healthz, port: http }, timeoutSeconds: 5, periodSeconds: 2, failureThreshold: 150 }
-          livenessProbe: { httpGet: { path: /healthz, port: http }, timeoutSeconds: 5, failureThreshold: 6 }
-          readinessProbe: { httpGet: { path: /readyz, port: http }, timeoutSeconds: 3, periodSeconds: 5 }
+          {{- include "ha.httpProbes" $s | nindent 10 }}
           {{- include "ha.container" $pod | nindent 10 }}
             {{- $lines := default "" $s.configuration }}
-            {{- if ($s.cluster).enabled }}
+            {{- if include "ha.hasCluster" . }}
             - { name: SENTINEL_NODE__NAME, value: "sup@$(OWN_NAME)" }
             - name: SENTINEL_CLUSTER__SECRET
               valueFrom: { secretKeyRef: { name: {{ include "ha.tokenSecret" . }}, key: cluster-secret } }
-            {{- else if regexMatch "(?im)^ *cluster[.]discovery +.?k8s" $lines }}
+            {{- else if include "ha.hasDiscovery" . }}
             {{- /* The name by which the configured discovery finds this pod. */}}
             {{- $app := regexFind "(?im)^ *cluster[.]k8s[.]app.name +[\\w-]+" $lines | splitList " " | last }}
             {{- $host := "$(POD_IP)" }}
@@ -27,4 +26,4 @@
             - { name: SENTINEL_NODE__NAME, value: "{{ $app }}@{{ $host }}" }
             {{- end }}
         {{- include "ha.sidecars" $s | nindent 8 }}
-      serviceAccountName: {{ include "ha.name" . }}
+{{- end }}

@@ -191,21 +191,79 @@ final class ChartScriptsTest {
         """);
   }
 
-  private String runWithStub(String variables, String script) throws IOException {
-    Path stub = Files.writeString(directory.resolve("sentinel"), "#!/bin/sh\necho \"$@\"; cat");
+  private void stub(String program, String script) throws IOException {
+    Path stub = Files.writeString(directory.resolve(program), "#!/bin/sh\n" + script);
     Files.setPosixFilePermissions(stub, PosixFilePermissions.fromString("rwx------"));
-    for (var file : Chart.files(Chart.render(directory, "4shop", "{}")).entrySet()) {
+  }
+
+  private String runWithStub(String variables, String script) throws IOException {
+    return runWithStub("{}", variables, script);
+  }
+
+  private String runWithStub(String values, String variables, String script) throws IOException {
+    stub("sentinel", "echo \"$@\"; cat");
+    for (var file : Chart.files(Chart.render(directory, "4shop", values)).entrySet()) {
       Files.writeString(directory.resolve(file.getKey()), file.getValue());
     }
     return CheckedCommand.run(
         directory,
         "sh",
         "-c",
-        "PATH=$PWD:$PATH CONFIG_DIR=$PWD MASTER_SET=m "
+        "PATH=$PWD:$PATH CONFIG_DIR=$PWD DATA_DIR=$PWD TMPDIR=$PWD MASTER_SET=m "
             + variables
             + " bash ./"
             + script
             + " </dev/null");
+  }
+
+  private String runInSharedGroup(String script) throws IOException {
+    return runWithStub(
+        "sentinel: {" + Chart.EXTERNAL + "}",
+        "SHARED_SUPERVISORS=yes SENTINEL_PASSWORD=theirs REDISCLI_AUTH=own MASTER_PASSWORD=own"
+            + " POD=cache-redis-1 OWN_NAME=cache-redis-1.shop.svc",
+        script);
+  }
+
+  @Test
+  void theJoinJobPassesThePasswordOnStandardInput() throws IOException {
+    assertThat(runInSharedGroup("join.sh first:6379 2"))
+        .startsWith("monitor m first:6379 2 --settings - ")
+        .contains("\nauth-pass \"own\"\nquorum 2\n", "\nwrite-safety guarded\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"shop, ready", "other, m is another group"})
+  void aPodOfASharedGroupGoesByFullNames(String namespace, String outcome) throws IOException {
+    stub(
+        "valkey-cli",
+        """
+        case "$REDISCLI_AUTH $*" in
+          "own "*" info server") echo run_id:abc ;;
+          "theirs "*" is-ready m cache-redis-1.shop.svc:6379 abc") echo replica 1 cache-redis-0.%s.svc 6379 ;;
+          *) exit 1 ;;
+        esac
+        """
+            .formatted(namespace));
+
+    assertThat(runInSharedGroup("ready.sh && echo ready || :")).contains(outcome);
+  }
+
+  @Test
+  void aPodOfAGroupThatHasLeftDoesNotWaitToStop() throws IOException {
+    stub("valkey-cli", "echo >>questions; echo ERR No such master with that name; exit 1");
+
+    runInSharedGroup("hand-over.sh 5 || :");
+    assertThat(Files.readAllLines(directory.resolve("questions"))).hasSize(3);
+  }
+
+  @Test
+  void theServerLoadsTheModulesOfItsImage() throws IOException {
+    stub("valkey-cli", "echo master 0 cache-redis-1.shop.svc 6379");
+    stub("valkey-server", "echo \"$@\"");
+    Files.writeString(directory.resolve("json.so"), "code");
+
+    assertThat(runInSharedGroup("start-redis.sh ."))
+        .contains("redis.conf --loadmodule ./json.so -");
   }
 
   @Test
@@ -229,16 +287,24 @@ final class ChartScriptsTest {
   @CsvSource({
     "restore-latest, restore m m-20260102-030000.rdb --replace",
     "restore-20260101-030000, restore m m-20260101-030000.rdb --replace",
+    "cache-restore-latest, restore m m-20260102-030000.rdb --replace",
+    "cache-restore-20251231-030000, restore m old-20251231-030000.rdb --replace",
     "cache-restore-manual-x, Nothing was restored",
     "list-20260101-030000, Nothing was restored",
     "restore-latest-dry-run, Nothing was restored",
     "x, Nothing was restored"
   })
   void theNameOfARestoreJobSelectsTheBackup(String job, String output) throws IOException {
-    for (String name : List.of("m-20260101-030000", "m-20260102-030000", "n-20260103-030000")) {
+    for (String name :
+        List.of(
+            "m-20260101-030000",
+            "m-20260102-030000",
+            "n-20260103-030000",
+            "old-20251231-030000",
+            "old-20260104-030000")) {
       Files.createFile(directory.resolve(name + ".rdb"));
     }
 
-    assertThat(runWithStub("JOB=" + job, "restore.sh m </dev/null || :")).startsWith(output);
+    assertThat(runWithStub("JOB=" + job, "restore.sh m old </dev/null || :")).startsWith(output);
   }
 }

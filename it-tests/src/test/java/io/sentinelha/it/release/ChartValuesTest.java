@@ -42,6 +42,12 @@ final class ChartValuesTest {
           backup: {enabled: true}                    | needs backup.volume
           sentinel: {image: {tag: 1.1.0}}            | 1.2.0 or later
           auth: {users: [{name: peer, rules: +get, existingSecret: s}]} | is reserved
+          sentinel: {replicaCount: 0}                | no failover could start
+          replica: {readinessProbe: {enabled: false}} | cannot be turned off
+          serviceAccount: {create: false}            | set serviceAccount.name
+          replica: {replicaCount: 0, persistentVolumeClaimRetentionPolicy: {whenScaled: Delete}} | would delete all data
+          sentinel: {external: {addresses: [a, b]}}  | needs sentinel.external.existingSecret
+          sentinel: {quorum: 1, external: {addresses: [s-sentinel.ops], existingSecret: s}} | list each one
           proxy: {replicas: 2}                       | replicas
           proxy: {replicaCount: null}                | --reset-then-reuse-values
           """)
@@ -132,7 +138,7 @@ final class ChartValuesTest {
         render("{sentinel: {downAfterMilliseconds: 30s}, proxy: {configuration: wait-replicas 1}}");
     Path file =
         Files.writeString(
-            directory.resolve("proxy.conf"), between(chart, "proxy.conf: |", "supervisors: |"));
+            directory.resolve("proxy.conf"), "" + Chart.files(chart).get("proxy.conf"));
 
     assertThat(file).content().contains("hold-timeout 40000", "wait-replicas 1");
     assertThatCode(() -> ProxyConfig.of(List.of(file.toString(), "--sentinels", "a:26379")))
@@ -188,7 +194,34 @@ final class ChartValuesTest {
       {replica: {persistence: {enabled: false}}, commonConfiguration: save 60 1}  | rdb
       """)
   void theStartScriptKnowsWhichFilesAreCurrent(String values, String kind) throws IOException {
-    assertThat(Chart.files(render(values))).containsEntry("persistence", kind + "\n");
+    assertThat(Chart.files(render(values))).containsEntry("persistence", kind);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      1.5Gi      | maxmemory-policy allkeys-lru | maxmemory 805306368
+      2000000000 | ''                           | maxmemory 1000000000
+      2G         | maxmemory 0                  | maxmemory 0
+      """)
+  void aMemoryLimitSetsMaxmemoryUnlessTheOperatorDoes(String limit, String line, String expected)
+      throws IOException {
+    String values =
+        "{replica: {maxmemoryPercent: 50, resources: {limits: {memory: %s}}}, commonConfiguration: '%s'}";
+
+    assertThat(("" + Chart.files(render(values.formatted(limit, line))).get("redis.conf")).lines())
+        .filteredOn(directive -> directive.startsWith("maxmemory "))
+        .containsExactly(expected);
+  }
+
+  /** Without a cluster, the chart cannot tell a new release from one that already has data. */
+  @Test
+  void withoutAClusterAMemoryLimitAloneSetsNoMaxmemory() throws IOException {
+    assertThat(
+            Chart.files(render("replica: {resources: {limits: {memory: 1Gi}}}")).get("redis.conf"))
+        .doesNotContain("maxmemory");
   }
 
   @Test

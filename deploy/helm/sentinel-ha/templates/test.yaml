@@ -1,14 +1,12 @@
+{{- /* "kubectl apply" would run this hook at once, and so switch the master over. */}}
+{{- if and (include "ha.seesCluster" .) (include "ha.hasData" .) }}
 {{- $values := pick .Values.sentinel "nodeSelector" "tolerations" "podSecurityContext" "containerSecurityContext" }}
 {{- $pod := dict "root" . "component" "test" "values" $values }}
 apiVersion: v1
 kind: Pod
-metadata:
-  name: {{ include "ha.name" . }}-test
-  labels: {{- include "ha.labels" (list . "test") | nindent 4 }}
-  annotations: { helm.sh/hook: test }
+{{ include "ha.metadata" (dict "root" . "suffix" "test" "component" "test" "annotations" (dict "helm.sh/hook" "test")) }}
 spec: {{- include "ha.podBasics" $pod | nindent 2 }}
   restartPolicy: Never
-  automountServiceAccountToken: false
   containers:
     - name: test
       {{- include "ha.dataImage" . | nindent 6 }}
@@ -17,5 +15,6 @@ spec: {{- include "ha.podBasics" $pod | nindent 2 }}
       {{- else }}
       command: [bash, /config/test.sh]
       {{- end }}
-      resources: { requests: { cpu: 10m, memory: 16Mi } }
+      resources: {{ include "ha.clientResources" . }}
       {{- include "ha.container" $pod | nindent 6 }}
+{{- end }}

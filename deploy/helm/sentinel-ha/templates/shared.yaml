@@ -1,0 +1,45 @@
+{{- /* How a group joins and leaves the supervisors of another release. */}}
+{{- $external := .Values.sentinel.external | default dict }}
+{{- if not (or (include "ha.hasData" .) .Values.auth.enabled) }}
+{{- fail "shared supervisors hold every group's password, so they need one of their own: leave auth.enabled on" }}
+{{- end }}
+{{- if include "ha.isShared" . }}
+{{- if not (include "ha.hasData" .) }}
+{{- fail "replica.enabled=false runs only supervisors, and sentinel.external.addresses runs none: set only one of them" }}
+{{- end }}
+{{- $_ := required "sentinel.external.addresses needs sentinel.external.existingSecret, a Secret in this namespace with the supervisors' password" $external.existingSecret }}
+{{- range $external.addresses }}
+{{- if regexMatch "^[^.]*-sentinel([.:]|$)" . }}
+{{- fail (printf "sentinel.external.addresses has %s, which leads to any supervisor: list each one, as in NAME-sentinel-0.NAMESPACE.svc.cluster.local" .) }}
+{{- end }}
+{{- end }}
+{{- if .Values.sentinel.configuration }}
+{{- fail "sentinel.configuration belongs to the supervisors' release: put this group's settings into sentinel.external.settings" }}
+{{- end }}
+{{- $first := printf "%s-redis-0.%s:6379" (include "ha.name" .) (include "ha.domain" .) }}
+{{- $job := dict "root" . "values" (pick .Values.sentinel "podLabels" "podAnnotations") }}
+{{- if not (include "ha.isStopped" .) }}
+{{- $command := list "bash" "/config/join.sh" $first (toString .Values.sentinel.quorum) }}
+{{- $pod := include "ha.jobPod" (merge (dict "component" "join" "command" $command) $job) }}
+# Not a hook: "--wait" runs those once the pods are ready, and the pods wait for their roles.
+apiVersion: batch/v1
+kind: Job
+{{- /* A Job cannot change, and runs once. So each upgrade gets a new one, as does any change under Argo CD. */}}
+{{- $run := print .Release.Revision $pod (include "ha.joinConf" .) (toJson .Values.commonAnnotations) | sha256sum | trunc 8 }}
+{{ include "ha.metadata" (dict "root" . "suffix" (print "join-" $run) "component" "join") }}
+spec:
+  backoffLimit: 6
+  template: {{- $pod | nindent 4 }}
+{{- end }}
+{{- /* "kubectl apply" would run the hook at once. */}}
+{{- if dig "leaveHook" (include "ha.seesCluster" .) $external }}
+{{- $command := list "sentinel" "remove" (include "ha.master" .) "--if-exists" "--node" $first "--yes" }}
+---
+apiVersion: batch/v1
+kind: Job
+{{ include "ha.metadata" (dict "root" . "suffix" "leave" "component" "leave" "annotations" (dict "helm.sh/hook" "pre-delete" "helm.sh/hook-delete-policy" "before-hook-creation,hook-succeeded")) }}
+spec:
+  backoffLimit: 2
+  template: {{- include "ha.jobPod" (merge (dict "component" "leave" "command" $command) $job) | nindent 4 }}
+{{- end }}
+{{- end }}

@@ -1,0 +1,125 @@
+package io.sentinelha.it.release;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+
+import io.sentinelha.testkit.SharesCores;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What the Helm chart renders if it sees a cluster, and what is installed there. */
+@SharesCores
+final class ChartUpgradeTest {
+
+  private static final String LIMIT = "replica: {resources: {limits: {memory: 500Mi}}}";
+
+  private LookupServer cluster;
+
+  @BeforeEach
+  void startServer(@TempDir Path directory) throws IOException {
+    cluster = new LookupServer(directory);
+  }
+
+  @AfterEach
+  void stopServer() {
+    cluster.close();
+  }
+
+  private String redisConf(String values) throws IOException {
+    Manifest manifest = cluster.render(values);
+    return "" + manifest.filesOf(manifest.dataPod()).get("redis.conf");
+  }
+
+  @Test
+  void aPodKeepsTheFilesOfItsRevisionUntilItIsReplaced() throws IOException {
+    Manifest first = cluster.render("{}");
+    cluster.add(first);
+    cluster.addPod(first.dataPod());
+    String mistyped = "commonConfiguration: maxmemory-policy allkeys-lur";
+
+    Manifest second = cluster.render(mistyped);
+    assertThat(second.filesOf(first.dataPod())).isEqualTo(first.filesOf(first.dataPod()));
+    assertThat(second.filesOf(second.dataPod()).get("redis.conf")).contains("allkeys-lur");
+
+    cluster.removePods();
+    assertThat(cluster.render(mistyped).all("ConfigMap")).hasSameSizeAs(first.all("ConfigMap"));
+  }
+
+  @Test
+  void aReleaseOfAnEarlierChartKeepsItsFilesAndGetsNoMaxmemory() throws IOException {
+    Manifest earlier =
+        Manifest.parse(
+            """
+            {apiVersion: v1, kind: ConfigMap, metadata: {name: cache}, data: {redis.conf: port 6379}}
+            ---
+            apiVersion: v1
+            kind: Pod
+            metadata: {name: cache-redis-0, labels: {app.kubernetes.io/component: redis}}
+            spec: {volumes: [{name: config, configMap: {name: cache}}, {name: tmp, emptyDir: {}}]}
+            """);
+    cluster.add(earlier);
+
+    Manifest upgraded = cluster.render(LIMIT);
+    assertThat(upgraded.filesOf(earlier.get("Pod", "cache-redis-0")))
+        .containsEntry("redis.conf", "port 6379");
+    assertThat(upgraded.filesOf(upgraded.dataPod()).get("redis.conf")).doesNotContain("maxmemory");
+  }
+
+  @Test
+  void aNewReleaseGetsAMaxmemoryWhichFollowsItsLimit() throws IOException {
+    cluster.add(cluster.render("{}"));
+
+    assertThat(redisConf(LIMIT)).contains("\nmaxmemory " + 300 * 1024 * 1024 + "\n");
+  }
+
+  @Test
+  void aReleaseOnKeptVolumesGetsNoMaxmemory() throws IOException {
+    cluster.add(
+        Manifest.parse(
+            "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data-cache-redis-0}}"));
+
+    assertThat(redisConf(LIMIT)).doesNotContain("maxmemory");
+  }
+
+  @Test
+  void anUpgradeKeepsWhatCannotChange() throws IOException {
+    Manifest first = cluster.render("auth: {serviceUsers: false}");
+    cluster.add(first);
+
+    String claims = "/spec/volumeClaimTemplates";
+    assertThat(
+            cluster
+                .render("replica: {persistence: {size: 9Gi, labels: {team: shop}}}")
+                .get("StatefulSet", "cache-redis")
+                .at(claims))
+        .isEqualTo(first.get("StatefulSet", "cache-redis").at(claims));
+    Map.of(
+            "sentinel: {masterSet: orders}",
+            "set it to mymaster",
+            "{nameOverride: kv, fullnameOverride: cache}",
+            "nameOverride cannot change",
+            "replica: {enabled: false}",
+            "cannot be turned on or off",
+            "sentinel: {" + Chart.EXTERNAL + "}",
+            "cannot be turned on or off")
+        .forEach(
+            (values, message) ->
+                assertThatIOException()
+                    .isThrownBy(() -> cluster.render(values))
+                    .withMessageContaining(message));
+  }
+
+  @Test
+  void helmGetsTheHooksThatKubectlWouldRunAtOnce() throws IOException {
+    Manifest manifest = cluster.render("sentinel: {" + Chart.EXTERNAL + "}");
+
+    assertThat(manifest.get("Pod", "cache-test").toString()).contains("\"helm.sh/hook\":\"test\"");
+    assertThat(manifest.get("Job", "cache-leave").toString())
+        .contains("\"helm.sh/hook\":\"pre-delete\"", "\"remove\",\"shop.cache\"");
+  }
+}
