@@ -34,7 +34,10 @@ public final class TlsBench implements Callable<Integer> {
 
   private static final int CLIENTS = 50;
   private static final int KEYS = 1_000;
-  private static final int CALIBRATION_REQUESTS = 300;
+  private static final long MIN_CONNECTIONS = 200;
+
+  /** With fewer, the clients' handshakes would take most of a round. */
+  private static final long MIN_REQUESTS = 20_000;
 
   enum Daemon {
     PROXY,
@@ -98,7 +101,7 @@ public final class TlsBench implements Callable<Integer> {
     Path directory = RunDirectories.create("tls-bench");
     TlsProcesses processes = new TlsProcesses(Certificates.create(directory, mutual), directory);
     printf(
-        "%-38s %-8s %6s %6s %9s %9s %20s %9s%n",
+        "%-38s %-8s %6s %6s %9s %9s %22s %9s%n",
         "", "provider", "first", "later", "per s", "peer's", "CPU us: 1st/later/peer", "MiB/peer");
     try (ServerProcess master = processes.server(List.of(peerProgram.path()));
         ServerProcess sentinel = redisSentinel(processes, master)) {
@@ -187,14 +190,9 @@ public final class TlsBench implements Callable<Integer> {
 
     /** The number of requests that takes about so many seconds. */
     long calibrate(ServerProcess target, double seconds) throws IOException {
-      long requests = (long) CALIBRATION_REQUESTS * load.pipeline;
-      while (true) {
-        double rate = run(target, requests).rate();
-        if (requests / rate > seconds / 4) {
-          return (long) (rate * seconds);
-        }
-        requests *= 3;
-      }
+      long least =
+          load == Load.CONNECT ? MIN_CONNECTIONS : MIN_REQUESTS * Math.min(load.pipeline, 4);
+      return Math.max(least, (long) (run(target, least).rate() * seconds));
     }
 
     Round run(ServerProcess target, long requests) throws IOException {
