@@ -3,6 +3,7 @@ package io.sentinelha.resp.net;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
+import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.handler.ssl.ReferenceCountedOpenSslEngine;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
@@ -26,7 +27,20 @@ public final class IncomingTls {
             isNative && !rest.isReadable() && handler.handshakeFuture().isSuccess()
                 ? replace(rest, received)
                 : cumulate(rest, received));
+    if (isNative && channel instanceof EpollSocketChannel socket) {
+      handler.handshakeFuture().addListener(done -> acknowledgeNow(socket));
+    }
     return handler;
+  }
+
+  /**
+   * BoringSSL does not answer the last message of a TLS 1.3 handshake. A client without TCP_NODELAY
+   * would hold its first request until the delayed ACK, for 40 ms.
+   */
+  private static void acknowledgeNow(EpollSocketChannel socket) {
+    if (socket.isActive()) {
+      socket.config().setTcpQuickAck(true);
+    }
   }
 
   private static ByteBuf replace(ByteBuf empty, ByteBuf received) {
