@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntSupplier;
 import java.util.regex.Pattern;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLEngine;
@@ -40,6 +41,8 @@ final class NativeContext extends SslContext {
 
   /** The open connections of the process that use BoringSSL. */
   private static final AtomicInteger CONNECTIONS = new AtomicInteger();
+
+  private static final AtomicBoolean LOGGED_SHORTAGE = new AtomicBoolean();
 
   /** A connection's keys and certificates, and one incomplete record. */
   private static final int CONNECTION_BYTES = 32 << 10;
@@ -72,7 +75,6 @@ final class NativeContext extends SslContext {
   private final ReferenceCountedOpenSslContext withoutPort;
 
   private final @Nullable TicketKeys tickets;
-  private final AtomicBoolean loggedShortage = new AtomicBoolean();
   private volatile boolean isRefusedByPeer;
 
   NativeContext(String connections, TlsPolicy policy, SslContext jdk) throws SSLException {
@@ -196,7 +198,7 @@ final class NativeContext extends SslContext {
     if (CONNECTIONS.get() < memoryBytes / CONNECTION_BYTES) {
       return true;
     }
-    if (!loggedShortage.getAndSet(true)) {
+    if (!LOGGED_SHORTAGE.getAndSet(true)) {
       log.info(
           "TLS connections beyond {} use the JDK's provider, which is slower, because BoringSSL's"
               + " memory would exceed the limit: give the process more memory",
@@ -220,6 +222,11 @@ final class NativeContext extends SslContext {
   @Override
   public SSLEngine newEngine(ByteBufAllocator allocator, String host, int port) {
     return jdk.newEngine(allocator, host, port);
+  }
+
+  /** For tests: the references to the native memory of the context. */
+  IntSupplier references() {
+    return usual::refCnt;
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.sentinelha.resp.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -12,10 +13,12 @@ import io.sentinelha.testkit.NeedsLinux;
 import io.sentinelha.testkit.TestAuthority;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -155,6 +158,28 @@ final class TlsProvidersTest {
     closeConnections();
     assertThat(((ReferenceCountedOpenSslEngine) first.incoming.engine()).refCnt()).isZero();
     assertThat(isNative(connect(server, client, -1).incoming)).isTrue();
+  }
+
+  @Test
+  void aReplacedContextIsFreedAfterItsLastConnection() {
+    IntSupplier references = connectToUnreferencedContext();
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(
+            () -> {
+              System.gc();
+              return references.getAsInt() == 1;
+            });
+
+    closeConnections();
+
+    assertThat(references.getAsInt()).isZero();
+  }
+
+  private IntSupplier connectToUnreferencedContext() {
+    NativeContext server = (NativeContext) files().server();
+    connect(server, files().client(), -1);
+    return server.references();
   }
 
   @Test
