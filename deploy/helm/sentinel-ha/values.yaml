@@ -84,6 +84,12 @@ proxy:
   nodeSelector: {}
   tolerations: []
 
+standby: # See docs/from-bitnami.md.
+  source: { sentinels: [], masterSet: mymaster, server: "" }
+  auth: { existingSecret: "", existingSecretPasswordKey: redis-password, user: "", sentinel: true }
+  tls: { existingSecret: "", clientCertificate: true }
+  forward: true
+
 backup:
   enabled: false
   volume: {} # For example: { nfs: { server: files.example, path: /backups } }

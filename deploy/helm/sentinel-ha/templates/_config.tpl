@@ -77,6 +77,11 @@ connection-refused-down-after-milliseconds 1000
 failover-timeout {{ include "ha.duration" $s.failoverTimeout }}
 parallel-syncs {{ $s.parallelSyncs }}
 zone-policy {{ $s.zonePolicy | default "none" }}
+{{- if include "ha.hasLink" . }}
+standby-link {{ include "ha.linkAddress" . }}
+{{- else if include "ha.isShared" . }}
+standby-link ""
+{{- end }}
 {{- /* The supervisors would overwrite a guard of the user's own. */}}
 {{- $isGuarded := and (gt (int .Values.replica.minReplicasToWrite) 0) (not (regexMatch "(?im)^ *min-(replicas|slaves)-" (default "" .Values.commonConfiguration))) }}
 {{- if or $isGuarded (include "ha.isLossless" .) }}
@@ -147,7 +152,11 @@ sentinel-pod.conf: | {{- include "ha.sentinelPodConf" $root | nindent 2 }}
 {{- else -}}
 proxy-pod.conf: | {{- include "ha.proxyPodConf" $root | nindent 2 }}
   include /config/proxy.conf
+  {{- if include "ha.hasLink" $root }}{{ include "ha.linkConf" $root | nindent 2 }}{{ end }}
 proxy.conf: | {{- include "ha.proxyConf" $root | nindent 2 }}
+{{- if include "ha.hasLink" $root }}
+{{ include "ha.linkProfiles" $root }}
+{{- end }}
 {{- end }}
 {{- end }}
 

@@ -151,6 +151,9 @@ volumes:
         - { key: {{ $.root.Values.tls.certKeyFilename | default "tls.key" }}, path: tls.key }
         - { key: {{ $.root.Values.tls.certCAFilename | default "ca.crt" }}, path: ca.crt }
   {{- end }}
+  {{- if and (eq .component "proxy") (include "ha.linkTlsSecret" .root) }}
+  - { name: source-tls, secret: { secretName: {{ include "ha.linkTlsSecret" .root | quote }} } }
+  {{- end }}
   {{- range .values.extraVolumes }}
   - {{ toJson . }}
   {{- end }}
@@ -185,6 +188,9 @@ volumeMounts:
   {{- end }}
   {{- if include "ha.tlsSecret" .root }}
   - { name: tls, mountPath: /tls }
+  {{- end }}
+  {{- if and (eq .component "proxy") (include "ha.linkTlsSecret" .root) }}
+  - { name: source-tls, mountPath: /source-tls }
   {{- end }}
   {{- range .values.extraVolumeMounts }}
   - {{ toJson . }}

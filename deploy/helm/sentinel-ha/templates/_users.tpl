@@ -58,6 +58,9 @@ PASSWORD_{{ regexReplaceAll "\\W" . "_" | upper }}_{{ sha256sum . | trunc 4 | up
 {{- range ternary (get $needed (last .) | default list) list (not (empty $secret)) }}
 - { name: {{ upper . }}_PASSWORD, valueFrom: { secretKeyRef: { name: {{ quote $secret }}, key: {{ . }} } } }
 {{- end }}
+{{- if and (eq (last .) "proxy") (include "ha.hasLink" $root) }}
+{{ include "ha.linkVariables" $root }}
+{{- end }}
 {{- if has (last .) (list "redis" "sentinel") }}
 {{- range $root.Values.auth.users }}
 - name: {{ include "ha.userVariable" .name }}

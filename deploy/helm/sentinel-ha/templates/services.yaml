@@ -66,3 +66,10 @@ spec:
   selector: {{- include "ha.selector" (list . "proxy") | nindent 4 }}
   ports: [{ name: redis, port: 6379 }, { name: replicas, port: 6380 }, { name: http, port: 9122 }]
 {{- end }}
+{{- if include "ha.hasLink" . }}
+---
+{{- /* Not a port of the proxies' own Service, which may be open to the outside. */}}
+{{ include "ha.clientService" (dict "root" . "name" "link") }}
+  selector: {{- include "ha.selector" (list . "proxy") | nindent 4 }}
+  ports: [{ name: link, port: 6390 }]
+{{- end }}

@@ -48,6 +48,10 @@ final class ChartValuesTest {
           replica: {replicaCount: 0, persistentVolumeClaimRetentionPolicy: {whenScaled: Delete}} | would delete all data
           sentinel: {external: {addresses: [a, b]}}  | needs sentinel.external.existingSecret
           sentinel: {quorum: 1, external: {addresses: [s-sentinel.ops], existingSecret: s}} | list each one
+          standby: {source: {server: "old:6379", sentinels: ["old:26379"]}} | keep one
+          standby: {source: {server: old}}           | standby
+          {standby: {source: {server: "old:6379"}}, writeSafety: lossless} | a standby cannot have
+          {standby: {source: {server: "old:6379"}}, proxy: {enabled: false}} | needs data pods and proxies
           proxy: {replicas: 2}                       | replicas
           proxy: {replicaCount: null}                | --reset-then-reuse-values
           """)
@@ -88,6 +92,30 @@ final class ChartValuesTest {
   void theFirstMasterHasTheAddressOfEarlierCharts() throws IOException {
     assertThat(render("{}"))
         .contains("monitor mymaster cache-redis-0.cache-headless.default.svc.cluster.local 6379");
+  }
+
+  @Test
+  void onlyTheProxiesGetTheSourcesLogin() throws IOException {
+    String rendered =
+        render(
+            """
+            standby:
+              source: {sentinels: ["a:26379", "b:26379"], masterSet: old}
+              auth: {existingSecret: old-login, user: admin}
+              tls: {existingSecret: old-tls, clientCertificate: false}
+            """);
+
+    assertThat(rendered)
+        .contains(
+            "standby-link mymaster cache-link.default.svc.cluster.local:6390",
+            "source-sentinels a:26379,b:26379",
+            "source-sentinel-user \"admin\"",
+            "source-tls-ca-cert-file /source-tls/ca.crt")
+        .doesNotContain("source-tls-cert-file")
+        .containsOnlyOnce("old-login")
+        .containsOnlyOnce("old-tls");
+    assertThat(between(rendered, "kind: Deployment", "---")).contains("old-login", "old-tls");
+    assertThat(render("{}")).doesNotContain("6390", "ADMIN_PASSWORD");
   }
 
   @Test

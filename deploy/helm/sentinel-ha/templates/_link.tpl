@@ -1,0 +1,82 @@
+{{/* The link of a standby. The role is the supervisors' state, so no value sets it. */}}
+
+{{- define "ha.hasLink" -}}
+{{- $source := (.Values.standby).source | default dict -}}
+{{- if or $source.sentinels $source.server -}}
+{{- if and $source.sentinels $source.server }}{{ fail "standby.source has both sentinels and server: keep one" }}{{ end -}}
+{{- if not (include "ha.hasProxy" .) }}{{ fail "standby.source needs data pods and proxies: set replica.enabled and proxy.enabled" }}{{ end -}}
+{{- if include "ha.isLossless" . }}{{ fail (printf "a standby cannot have writeSafety %s: remove standby.source, and restore a backup instead" .Values.writeSafety) }}{{ end -}}
+true
+{{- end -}}
+{{- end }}
+
+{{- define "ha.linkAddress" -}}
+{{ include "ha.name" . }}-link.{{ include "ha.domain" . }}:6390
+{{- end }}
+
+{{- define "ha.linkTlsSecret" -}}
+{{ if include "ha.hasLink" . }}{{ (.Values.standby.tls).existingSecret }}{{ end }}
+{{- end }}
+
+{{- define "ha.linkVariables" -}}
+{{ include "ha.passwordVariable" (list . "ADMIN_PASSWORD") }}
+{{- $auth := .Values.standby.auth | default dict }}
+{{- with $auth.existingSecret }}
+- name: SOURCE_PASSWORD
+  valueFrom: { secretKeyRef: { name: {{ quote . }}, key: {{ quote ($auth.existingSecretPasswordKey | default "redis-password") }} } }
+{{- end }}
+{{- end }}
+
+{{/*
+The login and TLS files for the source. Takes a list: the root, and the names under which a file
+wants the user and password for servers, the same for Sentinels, and the three TLS files.
+*/}}
+{{- define "ha.sourceAccess" -}}
+{{- $standby := (first .).Values.standby -}}
+{{- $auth := $standby.auth | default dict -}}
+{{- $names := splitList " " (last .) -}}
+{{- range $i := ternary (list 0 2) (list 0) (and (not $standby.source.server) (dig "sentinel" true $auth)) }}
+{{- with $auth.user }}
+{{ index $names $i }} {{ quote . }}
+{{- end }}
+{{ index $names (add1 $i) }} "${SOURCE_PASSWORD}"
+{{- end }}
+{{- if include "ha.linkTlsSecret" (first .) }}
+{{ index $names 4 }} /source-tls/ca.crt
+{{- if dig "clientCertificate" true $standby.tls }}
+{{ index $names 5 }} /source-tls/tls.crt
+{{ index $names 6 }} /source-tls/tls.key
+{{- end }}
+{{- end }}
+{{- end }}
+
+{{/* It follows the line that names the master. */}}
+{{- define "ha.linkConf" -}}
+{{- $source := .Values.standby.source -}}
+{{ if include "ha.tlsSecret" . }}tls-{{ end }}standby-port 6390
+{{- if $source.server }}
+source-server {{ $source.server }}
+{{- else }}
+source-sentinels {{ join "," $source.sentinels }}
+source-master {{ $source.masterSet | default "mymaster" | quote }}
+{{- end }}
+source-forward {{ ternary "yes" "no" (dig "forward" true .Values.standby) }}
+{{- if include "ha.linkTlsSecret" . }}
+source-tls yes
+{{- end }}
+{{- include "ha.sourceAccess" (list . "source-user source-pass source-sentinel-user source-sentinel-pass source-tls-ca-cert-file source-tls-cert-file source-tls-key-file") }}
+{{- end }}
+
+{{/* The profiles of standby.sh. */}}
+{{- define "ha.linkProfiles" -}}
+own.profile: |
+  supervisors ${SENTINELS}
+  password "{{ if include "ha.isShared" . }}${SENTINEL_PASSWORD}{{ else }}${ADMIN_PASSWORD}{{ end }}"
+  server-password "${ADMIN_PASSWORD}"
+  {{- if include "ha.tlsSecret" . }}
+  cacert /tls/ca.crt
+  cert /tls/tls.crt
+  key /tls/tls.key
+  {{- end }}
+source.profile: | {{- include "ha.sourceAccess" (list . "server-user server-password user password cacert cert key") | trim | nindent 2 }}
+{{- end }}
