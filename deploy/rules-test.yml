@@ -394,3 +394,41 @@ tests:
     alert_rule_test:
       - { eval_time: 5m, alertname: SentinelSupervisorDown, exp_alerts: [] }
       - { eval_time: 5m, alertname: SentinelAllSupervisorsDown, exp_alerts: [] }
+  - name: a standby has diverged
+    interval: 1m
+    input_series:
+      - { series: 'sentinelha_master_findings{job="sentinel", instance="a", master_name="m", code="standby-diverged", severity="critical"}', values: '_x5 1x9 stale' }
+    promql_expr_test:
+      - { eval_time: 4m, expr: *firing }
+      - eval_time: 14m
+        expr: *firing
+        exp_samples:
+          - labels: 'ALERTS{alertname="SentinelStandbyBroken", alertstate="firing", severity="critical", job="sentinel", master_name="m"}'
+            value: 1
+      - { eval_time: 17m, expr: *firing }
+  - name: a standby's link is down
+    interval: 1m
+    input_series:
+      - { series: 'sentinelha_master_findings{job="sentinel", instance="a", master_name="m", code="standby-link-down", severity="warning"}', values: '_x5 1x9 stale' }
+    promql_expr_test:
+      - { eval_time: 8m, expr: *firing }
+      - eval_time: 14m
+        expr: *firing
+        exp_samples:
+          - labels: 'ALERTS{alertname="SentinelStandbyBehind", alertstate="firing", severity="warning", job="sentinel", master_name="m"}'
+            value: 1
+      - { eval_time: 17m, expr: *firing }
+  - name: a stopped source is only a reminder, even without replicas
+    interval: 1m
+    input_series:
+      - { series: 'sentinelha_master_findings{job="sentinel", instance="a", master_name="m", code="source-stopped", severity="warning"}', values: '1x65 stale' }
+      - { series: 'sentinelha_group_role{job="sentinel", instance="a", master_name="m", role="stopped"}', values: '1x70' }
+      - { series: 'sentinelha_guard_unsatisfied{job="sentinel", instance="a", master_name="m"}', values: '1x70' }
+    promql_expr_test:
+      - { eval_time: 55m, expr: *firing }
+      - eval_time: 63m
+        expr: *firing
+        exp_samples:
+          - labels: 'ALERTS{alertname="SentinelSourceStopped", alertstate="firing", severity="warning", job="sentinel", master_name="m"}'
+            value: 1
+      - { eval_time: 68m, expr: *firing }

@@ -95,7 +95,8 @@ groups:
           master:sentinelha_alert_labels:group * on (job, master_name, replica) group_left () (
           (avg by (job, master_name) (sentinelha_master_writable) < 0.5
           or min by (job, master_name) (sentinelha_guard_unsatisfied) == 1)
-          unless master:sentinelha_up:avg < 0.5)
+          unless master:sentinelha_up:avg < 0.5
+          unless on (job, master_name) sentinelha_group_role{role!="primary"})
         for: 30s
         labels: { severity: critical }
         annotations:
@@ -111,6 +112,15 @@ groups:
         annotations:
           summary: "Another server takes writes besides the master of {{ $labels.master_name }}. Run: sentinel status"
           runbook_url: "file:///opt/sentinel-ha/docs/when-something-breaks.md#there-are-two-masters"
+      - alert: SentinelStandbyBroken
+        expr: >-
+          master:sentinelha_alert_labels:group * on (job, master_name, replica) group_left () (
+          group by (job, master_name) (sentinelha_master_findings{severity="critical", code=~"standby-.*"}))
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "The standby {{ $labels.master_name }} needs an operator. Run: sentinel status"
+          runbook_url: "file:///opt/sentinel-ha/docs/when-something-breaks.md#a-standby-does-not-follow"
       # Any obstacle for which no rule above is pending or firing. A pause is not a critical finding.
       - alert: SentinelFailoverImpossible
         expr: >-
@@ -172,6 +182,24 @@ groups:
         annotations:
           summary: "{{ $labels.replica }} is more than 64 MiB behind {{ $labels.master_name }}."
           runbook_url: "file:///opt/sentinel-ha/docs/when-something-breaks.md#the-group-is-degraded"
+      - alert: SentinelStandbyBehind
+        expr: >-
+          master:sentinelha_alert_labels:group * on (job, master_name, replica) group_left () (
+          group by (job, master_name) (sentinelha_master_findings{severity="warning", code=~"standby-.*"}))
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "The standby {{ $labels.master_name }} lacks its source's latest writes. Run: sentinel status"
+          runbook_url: "file:///opt/sentinel-ha/docs/when-something-breaks.md#a-standby-does-not-follow"
+      - alert: SentinelSourceStopped
+        expr: >-
+          master:sentinelha_alert_labels:group * on (job, master_name, replica) group_left () (
+          group by (job, master_name) (sentinelha_master_findings{code="source-stopped"}))
+        for: 1h
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.master_name }} has been a stopped source for an hour. Run: sentinel status"
+          runbook_url: "file:///opt/sentinel-ha/docs/when-something-breaks.md#a-standby-does-not-follow"
       - alert: SentinelFailoversPaused
         expr: >-
           master:sentinelha_alert_labels:group * on (job, master_name, replica) group_left () (
@@ -219,7 +247,7 @@ groups:
         expr: >-
           master:sentinelha_alert_labels:group * on (job, master_name, replica) group_left () (
           group by (job, master_name) (
-          (sentinelha_master_findings{code!~"paused|setting-drift|acl-users|supervisor-.*"}
+          (sentinelha_master_findings{code!~"paused|setting-drift|acl-users|standby-.*|source-stopped|supervisor-.*"}
           or (sentinelha_master_findings{code=~"supervisor-.*"}
           unless on (job) ALERTS{alertname=~"SentinelSupervisorDown|SentinelCannotVote"}))
           unless on (job, master_name, code)
@@ -234,7 +262,7 @@ groups:
           runbook_url: "file:///opt/sentinel-ha/docs/when-something-breaks.md#the-group-is-degraded"
       - alert: SentinelDegraded
         expr: >-
-          group by (job) (job:sentinelha_supervisor_findings:count{code!~"paused|setting-drift|acl-users"})
+          group by (job) (job:sentinelha_supervisor_findings:count{code!~"paused|setting-drift|acl-users|standby-.*|source-stopped"})
           unless on (job) (job:sentinelha_no_quorum:count
           or ALERTS{alertname=~"SentinelSupervisorDown|SentinelCannotVote|SentinelSupervisorProblem"})
         for: 5m

@@ -3,9 +3,11 @@ package io.sentinelha.metrics;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import io.sentinelha.core.engine.StandbyView;
 import io.sentinelha.core.status.Finding;
 import io.sentinelha.core.status.HealthReport;
 import io.sentinelha.core.status.HealthVerdict;
+import io.sentinelha.quorum.standby.GroupRole;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,11 +28,34 @@ record HealthCollector(Supplier<HealthReport> source) implements MultiCollector 
     Gauges.Family own =
         gauges.named("sentinelha_supervisor_findings", "Current problems of this supervisor");
 
+    Gauges.Family role =
+        gauges.named(
+            "sentinelha_group_role", "1; the label is primary, seeding, standby or stopped");
+    Gauges.Family linked =
+        gauges.named(
+            "sentinelha_standby_link_up", "1 while a standby's head replicates from its source");
+    Gauges.Family lag =
+        gauges.named(
+            "sentinelha_standby_lag_seconds",
+            "Time since a standby last had all of its source's data");
+    Gauges.Family lagBytes =
+        gauges.named(
+            "sentinelha_standby_lag_bytes", "How far a standby's head is behind its source");
     HealthReport report = source.get();
     count(own, Labels.EMPTY, report.own());
     for (HealthVerdict verdict : report.masters()) {
       Labels name = Labels.of(Gauges.MASTER, verdict.master().name());
-      writable.add(verdict.isWritable() ? 1 : 0, name);
+      role.add(1, name.add("role", verdict.role().wireName()));
+      // The other roles refuse writes on purpose, and an alert on this gauge must not fire.
+      if (verdict.role() == GroupRole.Kind.PRIMARY) {
+        writable.add(verdict.isWritable() ? 1 : 0, name);
+      }
+      StandbyView standby = verdict.master().standby();
+      if (standby.isStandby()) {
+        linked.add(standby.isLinked() ? 1 : 0, name);
+        standby.lagMillis(report.now()).ifPresent(millis -> lag.add(millis / 1_000.0, name));
+        standby.lagBytes().ifPresent(bytes -> lagBytes.add((double) bytes, name));
+      }
       possible.add(verdict.isFailoverPossible() ? 1 : 0, name);
       count(ofMasters, name, verdict.findings());
     }

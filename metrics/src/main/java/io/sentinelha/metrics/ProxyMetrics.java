@@ -94,6 +94,12 @@ final class ProxyMetrics implements EndpointRoutes {
 
     private void register() {
       gauge("master.up", "1 if the master takes connections", s -> s.available() ? 1 : 0);
+      gauge(
+          "forwarding",
+          "1 while a standby's clients go to its source",
+          s -> s.forwarding() ? 1 : 0);
+      gauge(
+          "refusing", "1 while a standby's master port refuses clients", s -> s.refusing() ? 1 : 0);
       gauge("config.epoch", "The config epoch of the master in use", ProxyStatus::epoch);
       gauge("held", "1 while requests wait for a switchover", s -> s.held() ? 1 : 0);
       gauge("supervisors", "Supervisors that answer", ProxyStatus::supervisors);

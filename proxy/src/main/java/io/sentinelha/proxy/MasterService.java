@@ -300,7 +300,9 @@ final class MasterService {
         switches,
         heldMillis,
         Map.copyOf(incidents),
-        connectFailures.counts());
+        connectFailures.counts(),
+        isStandby() && !refusesClients,
+        refusesClients);
   }
 
   void close() {

@@ -15,6 +15,8 @@ import java.util.Optional;
  * @param replicas how many replicas the replica port uses
  * @param requests how many requests servers have answered
  * @param heldMillis the total duration of all holds
+ * @param forwarding whether a standby's clients go to its source
+ * @param refusing whether a standby's clients get MASTERDOWN
  */
 public record ProxyStatus(
     String name,
@@ -29,4 +31,6 @@ public record ProxyStatus(
     long switches,
     long heldMillis,
     Map<Incident, Long> incidents,
-    Map<ConnectFailure, Long> connectFailures) {}
+    Map<ConnectFailure, Long> connectFailures,
+    boolean forwarding,
+    boolean refusing) {}

@@ -3,7 +3,7 @@
 import { masterPath } from "./api.js";
 import { badge, button, disclosure, element, note, table } from "./dom.js";
 import { lastFailover } from "./failovers.js";
-import { STATES, findingItem, isFault } from "./problems.js";
+import { STATES, findingItem, isFault, isPrimary, roleOf } from "./problems.js";
 import { bytes, duration, matches, plural } from "./text.js";
 
 const COLUMNS = [
@@ -25,6 +25,7 @@ const searchable = (master) => [
   master.name,
   STATES[master.health.rank],
   master.pausedMillis !== null ? "paused" : "",
+  isPrimary(master) ? "" : master.role,
   master.nodes.map((node) => [node.address, node.zone, node.version]),
   master.proxies?.map((proxy) => proxy.address),
   master.findings.filter(isFault).map((finding) => [finding.code, finding.subject]),
@@ -43,7 +44,12 @@ function row(master, isOpen) {
     "tr.row",
     { "data-do": "toggle", "data-target": key },
     element("th", { scope: "row", title: master.name }, disclosure(key, isOpen, master.name)),
-    element("td", badge(master.health.severity, STATES[master.health.rank]), master.pausedMillis !== null && badge("advice", "paused")),
+    element(
+      "td",
+      badge(master.health.severity, STATES[master.health.rank]),
+      !isPrimary(master) && badge("advice", master.role),
+      master.pausedMillis !== null && badge("advice", "paused"),
+    ),
     element("td.wide", { title: master.address }, master.address),
     element("td.number", ratio(replicas.filter((node) => node.state === "ok").length, replicas.length)),
     element("td.number.wide", lags.length > 0 ? bytes(Math.max(...lags)) : "–"),
@@ -58,11 +64,12 @@ function member(tone, name, state, ...facts) {
   return element("li.member", title, badge(tone, state));
 }
 
-function dataNode(node, { writable }) {
+function dataNode(node, master) {
+  const shouldWrite = node.role === "master" && isPrimary(master);
   const lag = node.lagBytes !== null && `lag ${bytes(node.lagBytes)}`;
   const facts = [node.role, node.zone, versionOf(node), lag, node.priority === 0 && "priority 0"];
   if (node.secondMaster) return member("critical", node.address, "takes writes", ...facts);
-  if (node.state === "ok" && node.role === "master" && !writable) return member("critical", node.address, "not writable", ...facts);
+  if (node.state === "ok" && shouldWrite && !master.health.writable) return member("critical", node.address, "not writable", ...facts);
   if (node.state === "ok") return member("ok", node.address, "up", ...facts);
   const state = node.state === "unlinked" ? "not replicating" : node.state;
   return member(node.role === "master" ? "critical" : "warning", node.address, state, ...facts);
@@ -82,7 +89,7 @@ function forecast(master, load) {
   const whatIf = ({ items }) => element("p", `If the master failed now, it ${items[0].headline}.`);
   const { quorum, "down-after-milliseconds": downAfter, "write-safety": safety } = master.settings;
   return [
-    element("p", "Clients can write: ", answer(master.health.writable)),
+    isPrimary(master) ? element("p", "Clients can write: ", answer(master.health.writable)) : element("p", `This group is ${roleOf(master)}.`),
     element("p", "A failover would work: ", answer(master.health.writableAfterFailover)),
     master.state === "ok" && load(masterPath(master.name, "what-if"), whatIf),
     note(`Quorum ${quorum} · down after ${duration(downAfter)} · epoch ${master.epoch}`),
@@ -111,7 +118,7 @@ function details(master, { status, open, load, isSmall }) {
     element("ol", faults.map(findingItem)),
     element(
       "div.columns",
-      part("nodes", "Data nodes", element("ul", master.nodes.map((node) => dataNode(node, master.health)))),
+      part("nodes", "Data nodes", element("ul", master.nodes.map((node) => dataNode(node, master)))),
       part("supervisors", "Supervisors", element("ul", [self, ...master.supervisors].map(supervisor))),
       master.proxies?.length > 0 && part("proxies", "Proxies", element("ul", master.proxies.map(proxy))),
       part("forecast", "Readiness", forecast(master, load)),

@@ -12,6 +12,16 @@ export const STATES = ["Down", "Not writable", "No failover", "Degraded", "Healt
 
 export const isFault = (finding) => finding.severity !== "advice";
 
+export const isPrimary = ({ role = "primary" }) => role === "primary";
+
+/** Describes a group that is not a primary. */
+export function roleOf({ role, standby }) {
+  if (role === "stopped") return "a stopped source, and refuses writes";
+  const start = standby.source ? `a standby of ${standby.source}` : "a standby";
+  if (role === "seeding") return `${start}, before the end of its first sync`;
+  return standby.lagMillis === null ? `${start}, lag unknown` : `${start}, ${duration(standby.lagMillis)} behind`;
+}
+
 /** The faults in the order of `sentinel status`. Rows that would read the same for several masters are one problem. */
 export function problemsOf(status) {
   const all = [
@@ -36,6 +46,7 @@ export function headline({ masters }, [worst]) {
     return [health.severity, `${worst.names[0]}${others}: ${worst.finding.text}`];
   }
   if (masters.length === 0) return ["warning", "No master is monitored. Add one with 'sentinel monitor'."];
+  if (masters.length === 1 && !isPrimary(masters[0])) return ["ok", `${masters[0].name} is ${roleOf(masters[0])}.`];
   return ["ok", masters.length === 1 ? `${masters[0].name} is healthy.` : `All ${masters.length} masters are healthy.`];
 }
 

@@ -15,8 +15,13 @@ public record WriteStop(int minReplicas, int maxLagSeconds) {
   /** With a lag of 0, servers ignore the other setting. A second mark records that it was 0. */
   private static final int ANY_LAG_SECONDS = 10;
 
+  /** Whether this value of {@code min-replicas-to-write} comes from a stop. */
+  public static boolean isMark(long minReplicas) {
+    return minReplicas >= MARK;
+  }
+
   public boolean isStopped() {
-    return minReplicas >= MARK && maxLagSeconds > 0;
+    return isMark(minReplicas) && maxLagSeconds > 0;
   }
 
   public WriteStop stopped() {

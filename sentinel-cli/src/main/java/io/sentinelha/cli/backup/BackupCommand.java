@@ -228,6 +228,13 @@ public final class BackupCommand extends ClientCommand {
           reasons.add("\n  " + replica.address() + ": " + Connection.reason(e));
         }
       }
+      if (group.standbyLink().isPresent() && !group.master().info().linkUp().orElse(false)) {
+        throw new CommandFailedException(
+            "no backup was made: a standby's servers send no snapshot while its link is down. Run"
+                + " BGSAVE on "
+                + group.master().address()
+                + " and copy its file, or see 'sentinel status'");
+      }
       throw new CommandFailedException(
           "no backup was made, because no replica is current.%s\nTo take it from the master, add --from %s"
               .formatted(String.join("", reasons), group.master().address()));

@@ -123,6 +123,7 @@ public final class RestoreCommand extends ClientCommand {
     AofConversion aof;
     // This also finds a wrong name or login before a large file is read.
     try (DataGroup group = DataGroup.connect(addresses)) {
+      requirePrimary(group, name);
       List<SurveyedNode> nodes = SurveyedNode.all(group);
       scope = scope(group.master(), nodes);
       guard = SourceGuard.of(files.get(0), nodes);
@@ -142,6 +143,17 @@ public final class RestoreCommand extends ClientCommand {
       RestoreRun.Result result = run(addresses, checked.plan, guard.protect());
       guard.release(scope.nowMillis(), err());
       return report(name, contents, result);
+    }
+  }
+
+  private static void requirePrimary(DataGroup group, String name) {
+    Optional<String> role = group.otherRole();
+    if (role.isPresent()) {
+      throw new CommandFailedException(
+          "nothing was changed: %s is a %s, and takes no writes. Restore at the site that is the primary; see 'sentinel status'"
+              .formatted(
+                  TextValidator.visible(name),
+                  role.get().equals("stopped") ? "stopped source" : "standby"));
     }
   }
 

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Open connections to the master and to every replica that can be reached. */
@@ -16,21 +17,27 @@ public final class DataGroup implements AutoCloseable {
   private final List<NodeConnection> replicas = new ArrayList<>();
   private final Map<Endpoint, String> missing = new LinkedHashMap<>();
 
+  private Optional<GroupStatus> status = Optional.empty();
+
   private DataGroup(SupervisorClient supervisor, NodeConnection master) {
     this.supervisor = supervisor;
     this.master = master;
   }
 
-  /** Fails the command unless the node that the supervisor names is the master. */
+  /**
+   * Fails the command unless the node that the supervisor names is the master, or a standby's head.
+   */
   public static DataGroup connect(GroupAddresses addresses) {
     Endpoint address = addresses.master();
-    List<Endpoint> all = addresses.nodes();
+    Optional<GroupStatus> status = addresses.status();
+    List<Endpoint> all = addresses.nodes(status);
     DataGroup group;
     try {
       group = new DataGroup(addresses.supervisor(), addresses.supervisor().openDataNode(address));
     } catch (IOException e) {
       throw NodeConnection.failure("the master " + address, e);
     }
+    group.status = status;
     List<Endpoint> otherMasters = new ArrayList<>();
     for (Endpoint node : all.stream().filter(node -> !node.equals(address)).toList()) {
       try {
@@ -47,7 +54,7 @@ public final class DataGroup implements AutoCloseable {
       }
     }
     boolean mayBeReplaced = !otherMasters.isEmpty() && group.master.stats().replicas() == 0;
-    if (!group.master.isMaster() || mayBeReplaced) {
+    if (!group.master.isMasterOrHead(group.standbyLink()) || mayBeReplaced) {
       group.close();
       throw new CommandFailedException(
           "the supervisor names %s as the master, but %s. Try again when 'sentinel status' shows one master"
@@ -56,6 +63,16 @@ public final class DataGroup implements AutoCloseable {
                   mayBeReplaced ? otherMasters.get(0) + " is a master too" : "it is a replica"));
     }
     return group;
+  }
+
+  /** Empty unless the group is a standby. */
+  public Optional<Endpoint> standbyLink() {
+    return status.flatMap(group -> Endpoint.parse(group.standby().link()));
+  }
+
+  /** The group's role, unless it is a primary. */
+  public Optional<String> otherRole() {
+    return status.filter(group -> !group.isPrimary()).map(GroupStatus::role);
   }
 
   public NodeConnection master() {

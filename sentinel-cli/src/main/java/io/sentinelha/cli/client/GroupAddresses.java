@@ -14,8 +14,11 @@ public record GroupAddresses(SupervisorClient supervisor, String name) {
 
   /** Includes the nodes that are down. */
   public synchronized List<Endpoint> nodes() {
+    return nodes(status());
+  }
+
+  synchronized List<Endpoint> nodes(Optional<GroupStatus> status) {
     // Unlike SENTINEL REPLICAS, the status lists replicas with "replica-announced no".
-    Optional<GroupStatus> status = status();
     if (status.isPresent()) {
       return status.get().nodeAddresses();
     }

@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param settings by the names of SENTINEL SET
  * @param nodes the master first
  * @param supervisors all but the one that replied
+ * @param role primary, seeding, standby or stopped
  * @param outage what the supervisor has observed since it marked the master as down
  */
 public record GroupStatus(
@@ -31,6 +32,8 @@ public record GroupStatus(
     List<Peer> supervisors,
     List<Proxy> proxies,
     List<OutageEntry> outage,
+    String role,
+    Standby standby,
     JsonNode json) {
 
   /** With --json, it is printed as it was received. */
@@ -38,6 +41,13 @@ public record GroupStatus(
   @Override
   public JsonNode json() {
     return json;
+  }
+
+  /** How a standby follows its source. */
+  public record Standby(String source, String link, boolean linked, Optional<Long> lagMillis) {}
+
+  public boolean isPrimary() {
+    return role.isEmpty() || role.equals("primary");
   }
 
   /** The supervisor's verdict on the group. */

@@ -46,6 +46,11 @@ public final class NodeConnection extends Connection {
     return info.role().equals(Optional.of(Role.PRIMARY));
   }
 
+  /** Whether it is a master, or replicates from this link of a standby. */
+  public boolean isMasterOrHead(Optional<Endpoint> standbyLink) {
+    return isMaster() || (standbyLink.isPresent() && standbyLink.equals(info.primary()));
+  }
+
   /** The settings whose names match a pattern. */
   public Map<String, String> settings(String pattern) throws IOException {
     List<String> pairs = texts("CONFIG", "GET", pattern);

@@ -37,11 +37,15 @@ public record NodeStats(
   private static final Pattern RESPONSIVE_REPLICA =
       Pattern.compile("slave\\d+:.*state=online,.*lag=[0-4](,.*)?");
 
+  /** A standby's link or a backup, which announce no port and confirm no write. */
+  private static final Pattern NO_REPLICA = Pattern.compile("slave\\d+:.*,port=(0|-1),.*");
+
   public static NodeStats parse(String info) {
     Map<String, String> fields = new HashMap<>();
     Map<Integer, Long> keys = new TreeMap<>();
     List<String> modules = new ArrayList<>();
     long responsive = 0;
+    long others = 0;
     for (String line : info.lines().toList()) {
       Matcher database = DATABASE.matcher(line);
       Matcher module = MODULE.matcher(line);
@@ -50,6 +54,8 @@ public record NodeStats(
         keys.put(Integer.parseInt(database.group(1)), Long.parseLong(database.group(2)));
       } else if (module.matches()) {
         modules.add(module.group(1));
+      } else if (NO_REPLICA.matcher(line).matches()) {
+        others++;
       } else if (RESPONSIVE_REPLICA.matcher(line).matches()) {
         responsive++;
       } else if (colon > 0) {
@@ -62,7 +68,7 @@ public record NodeStats(
         number(fields, "lazyfree_pending_objects"),
         number(fields, "evicted_keys"),
         number(fields, "connected_clients"),
-        number(fields, "connected_slaves"),
+        number(fields, "connected_slaves") - others,
         responsive,
         number(fields, "server_time_usec"),
         Optional.ofNullable(fields.get("valkey_version")),

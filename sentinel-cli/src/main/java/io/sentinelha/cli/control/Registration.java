@@ -67,7 +67,8 @@ record Registration(String name, Endpoint node, long quorum, SettingArguments se
     Endpoint top = node;
     while (seen.add(top)) {
       try (NodeConnection server = client.openDataNode(top)) {
-        if (server.info().linkUp().orElse(false)) {
+        if (server.info().linkUp().orElse(false)
+            && !server.isMasterOrHead(settings.standbyLink())) {
           top = server.info().primary().orElse(top);
         }
       } catch (IOException e) {

@@ -4,6 +4,7 @@ import io.sentinelha.cli.client.Durations;
 import io.sentinelha.core.config.directives.Directive;
 import io.sentinelha.core.config.directives.Directives;
 import io.sentinelha.core.engine.Credentials;
+import io.sentinelha.core.engine.Endpoint;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -76,6 +77,15 @@ record SettingArguments(
       throw usageError.apply("the quorum must be a number of 1 or more: got '" + value + "'");
     }
     return Long.parseLong(value);
+  }
+
+  Optional<Endpoint> standbyLink() {
+    int at = values.indexOf("standby-link");
+    return values.stream()
+        .skip(at + 1L)
+        .findFirst()
+        .filter(any -> at >= 0)
+        .flatMap(Endpoint::parse);
   }
 
   List<String> request(String master) {

@@ -3,6 +3,7 @@ package io.sentinelha.cli.hook;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.sentinelha.core.lifecycle.NodeFiles;
+import io.sentinelha.quorum.standby.WriteStop;
 import io.sentinelha.server.rdb.RdbInput;
 import io.sentinelha.server.rdb.RdbScanner;
 import java.io.IOException;
@@ -21,6 +22,8 @@ record DataFiles(Map<String, String> directives) {
   /** An empty file beside the snapshot. A snapshot that is newer was written at the shutdown. */
   private static final String STOP_MARKER = "sentinel-ha-stopping";
 
+  private static final int STANDARD_MAX_LAG = 10;
+
   static DataFiles of(Path config) {
     return new DataFiles(ServerDirectives.read(config));
   }
@@ -34,15 +37,39 @@ record DataFiles(Map<String, String> directives) {
     return directives.getOrDefault("replicaof", "no one");
   }
 
-  /**
-   * Appends the directive, since the last one wins. The hook runs as root and the server can
-   * replace its file, so a link is not followed.
-   */
   static void saveMaster(Path config, String replicaOf) throws IOException {
+    append(config, "replicaof " + replicaOf);
+  }
+
+  /** Makes the server refuse writes as a stopped source does, unless its file says so already. */
+  void saveStop(Path config) throws IOException {
+    WriteStop saved =
+        new WriteStop(minReplicas("to-write", 0), minReplicas("max-lag", STANDARD_MAX_LAG));
+    if (!saved.isStopped()) {
+      WriteStop stop = saved.stopped();
+      append(
+          config,
+          "min-replicas-to-write "
+              + stop.minReplicas()
+              + "\nmin-replicas-max-lag "
+              + stop.maxLagSeconds());
+    }
+  }
+
+  private int minReplicas(String suffix, int standard) {
+    String value = directives.getOrDefault("min-replicas-" + suffix, "");
+    return value.matches("\\d{1,9}") ? Integer.parseInt(value) : standard;
+  }
+
+  /**
+   * Appends directives, since the last one wins. The hook runs as root and the server can replace
+   * its file, so a link is not followed.
+   */
+  private static void append(Path config, String lines) throws IOException {
     try (FileChannel file =
         FileChannel.open(config, StandardOpenOption.APPEND, LinkOption.NOFOLLOW_LINKS)) {
       long size = file.size();
-      ByteBuffer line = UTF_8.encode("\nreplicaof " + replicaOf + "\n");
+      ByteBuffer line = UTF_8.encode("\n" + lines + "\n");
       try {
         while (line.hasRemaining()) {
           file.write(line);

@@ -186,7 +186,7 @@ public final class HookCommand {
       }
       List<String> answer = result.tally().answer();
       return switch (answer.isEmpty() ? "" : answer.get(0)) {
-        case "master" -> Optional.of("no one");
+        case "master" -> Optional.of(asMaster(result, files));
         case "replica" -> Optional.of(answer.get(2) + " " + answer.get(3));
         case "failover" -> {
           forceFailover(result.witness().orElseThrow());
@@ -194,6 +194,42 @@ public final class HookCommand {
         }
         default -> Optional.empty();
       };
+    }
+
+    private String asMaster(SupervisorPoll.Result result, DataFiles files) {
+      List<String> answer = result.tally().answer();
+      if (answer.get(answer.size() - 1).equals("stopped")) {
+        try {
+          files.saveStop(config);
+        } catch (IOException e) {
+          warn(
+              "this source is stopped, but takes writes until the supervisors reach it: cannot change "
+                  + config
+                  + ": "
+                  + IoReason.of(e));
+        }
+        return "no one";
+      }
+      String saved = files.savedMaster();
+      return isForgottenLink(result.witness().orElseThrow(), saved) ? saved : "no one";
+    }
+
+    /** Supervisors that have lost their state recognize a standby only by its running head. */
+    private boolean isForgottenLink(SupervisorClient supervisor, String replicaOf) {
+      String[] parts = replicaOf.split(" ", -1);
+      if (parts.length != 2 || !parts[1].matches("\\d{1,5}")) {
+        return false;
+      }
+      Map<String, String> role;
+      try {
+        role = supervisor.request("STANDBY", "STATUS", master.get()).map();
+      } catch (CommandFailedException e) {
+        return false; // An older supervisor has no standby.
+      }
+      return "0".equals(role.get("role-epoch"))
+          && Endpoint.parse(role.getOrDefault("standby-link", ""))
+              .filter(link -> link.host().equals(parts[0]) && parts[1].equals("" + link.port()))
+              .isPresent();
     }
 
     private void forceFailover(SupervisorClient supervisor) {

@@ -47,7 +47,7 @@ final class ServerDirectives implements StatementReader.Listener, StatementReade
         values.put(name, directory.toString());
       }
       case "replicaof", "slaveof" -> values.put("replicaof", String.join(" ", texts));
-      default -> values.put(name, texts.get(0));
+      default -> values.put(name.replace("min-slaves-", "min-replicas-"), texts.get(0));
     }
   }
 

@@ -85,9 +85,11 @@ public final class StatusCommand extends ClientCommand {
           "GroupStatus",
           Map.of("findings", problems, "supervisors", survey.reports(), "silent", silent));
     } else if (overview.isNeeded()) {
+      text.roles(survey);
       overview.print(text);
       text.versions(survey);
     } else {
+      text.roles(survey);
       text.problems(
           problems,
           survey.reports().get(0).masters().isEmpty()

@@ -78,6 +78,12 @@ record StatusFormatter(PrintWriter out, boolean hasColours, Terminal terminal) {
             + (fits ? whole : terminal.wrap(whole, MARGIN.length() + CUT.length()).get(0) + CUT));
   }
 
+  /** Prints nothing if every group is a primary. */
+  void roles(GroupStatusReplies survey) {
+    RoleLines.of(survey.views().values().stream().map(views -> views.get(0).master()).toList())
+        .forEach(line -> terminal.println(out, TextValidator.visible(line)));
+  }
+
   void paragraph(String text) {
     out.println();
     terminal.println(out, text);
@@ -156,7 +162,7 @@ record StatusFormatter(PrintWriter out, boolean hasColours, Terminal terminal) {
     if (!accepted.isEmpty()) {
       terminal.println(out, TextValidator.visible("  accepted differences: " + accepted));
     }
-    master.nodes().forEach(node -> node(node, master.health().writable()));
+    master.nodes().forEach(node -> node(node, master.health().writable() || !master.isPrimary()));
     for (SupervisorMasterView view : views) {
       boolean isUp = view.master().isMasterUp();
       String seen = view.master().address() + (isUp ? " up" : " DOWN");
@@ -199,7 +205,7 @@ record StatusFormatter(PrintWriter out, boolean hasColours, Terminal terminal) {
     row("proxy", proxy.address(), isKnownToAll ? GREEN : YELLOW, state + gap);
   }
 
-  private void node(GroupStatus.Node node, boolean isWritable) {
+  private void node(GroupStatus.Node node, boolean showsStop) {
     String role = node.role();
     String address = node.address();
     String facts = inZone(node.zone()) + version(node.version());
@@ -217,7 +223,7 @@ record StatusFormatter(PrintWriter out, boolean hasColours, Terminal terminal) {
                 .map(lag -> ", lag " + lag + " bytes, priority " + node.priority())
                 .orElse("");
         row(role, address, GREEN, "up" + details + facts);
-        if (isWritable && node.canStop().equals("no")) {
+        if (showsStop && node.canStop().equals("no")) {
           row("", "", YELLOW, "cannot stop now: " + node.canStopReason());
         }
       }

@@ -6,6 +6,7 @@ import io.sentinelha.cli.client.Progress;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.NodeInfo;
 import java.io.IOException;
+import java.util.Optional;
 
 /** A data node or a supervisor that a command has surveyed, and its connection. */
 abstract class GroupMember implements AutoCloseable {
@@ -19,6 +20,7 @@ abstract class GroupMember implements AutoCloseable {
   private final NodeInfo surveyed;
   private NodeConnection connection;
   private Opener opener;
+  private Optional<Endpoint> standbyLink = Optional.empty();
 
   GroupMember(NodeConnection connection, Opener opener) {
     this.surveyed = connection.info();
@@ -37,6 +39,15 @@ abstract class GroupMember implements AutoCloseable {
   /** The INFO reply on which the plan rests. */
   final NodeInfo surveyed() {
     return surveyed;
+  }
+
+  final void setStandbyLink(Optional<Endpoint> link) {
+    standbyLink = link;
+  }
+
+  /** By its last INFO. A standby's head counts too. */
+  final boolean isMaster() {
+    return connection().isMasterOrHead(standbyLink);
   }
 
   /** For a change of the operator's own password. */

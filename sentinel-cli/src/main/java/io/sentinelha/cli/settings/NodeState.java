@@ -32,7 +32,9 @@ final class NodeState extends GroupMember {
     List<NodeState> nodes = new ArrayList<>();
     for (NodeConnection node : group.nodes()) {
       try {
-        nodes.add(new NodeState(node, () -> group.reopen(node), withUsers));
+        NodeState state = new NodeState(node, () -> group.reopen(node), withUsers);
+        state.setStandbyLink(group.standbyLink());
+        nodes.add(state);
       } catch (IOException e) {
         throw unchanged(node, e);
       }

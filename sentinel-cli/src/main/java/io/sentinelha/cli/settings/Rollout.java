@@ -58,9 +58,7 @@ final class Rollout {
       try {
         change.member().refresh();
         // The role is read only now, because a failover may have happened since the survey.
-        if (change.member().connection().isMaster()
-            && !pending.isEmpty()
-            && !postponed.contains(change)) {
+        if (change.member().isMaster() && !pending.isEmpty() && !postponed.contains(change)) {
           postponed.add(change);
           pending.add(change);
         } else if (!change.edits().isEmpty()) {
@@ -102,7 +100,7 @@ final class Rollout {
   private void requireLink(GroupMember member) throws IOException {
     Poll poll = Poll.every(INTERVAL).atMost(RELINK_TIMEOUT);
     member.refresh();
-    while (!isLinked(member.connection().info()) && !member.connection().isMaster()) {
+    while (!isLinked(member.connection().info()) && !member.isMaster()) {
       progress.waiting("for " + member.address() + " to replicate again");
       if (!poll.awaitNext()) {
         throw new IOException("it has stopped replicating");

@@ -35,6 +35,11 @@ final class SettingChecks {
   static Optional<String> obstacle(
       String name, String value, List<NodeState> nodes, boolean isGuarded) {
     String canonical = name.replace("slave", "replica");
+    if (canonical.startsWith("min-replicas-")
+        && nodes.stream().anyMatch(node -> node.settings().isStopped())) {
+      return Optional.of(
+          name + " keeps this source stopped after a switchover; see 'sentinel status'");
+    }
     if (isGuarded && SettingDrift.OF_WRITE_SAFETY.contains(canonical)) {
       return Optional.of(
           "the supervisors manage " + name + " for write-safety; use 'sentinel set'");

@@ -31,4 +31,18 @@ final class NodeStatsTest {
     assertThat(stats.keysIn(Optional.of(1))).isZero();
     assertThat(stats.maxMemory()).isZero();
   }
+
+  @Test
+  void theLinkOfAStandbyIsNoReplica() {
+    NodeStats stats =
+        NodeStats.parse(
+            """
+            connected_slaves:2
+            slave0:ip=a,port=-1,state=online,offset=0,lag=0
+            slave1:ip=b,port=6379,state=online,offset=9,lag=0
+            """);
+
+    assertThat(stats.replicas()).isEqualTo(1);
+    assertThat(stats.responsiveReplicas()).isEqualTo(1);
+  }
 }

@@ -106,4 +106,14 @@ final class DataFilesTest {
     assertThat(withSnapshot(directory, "ctime=1", (char) 0xff).describe())
         .isEqualTo(new NodeFiles(Kind.SNAPSHOT, "?", 0));
   }
+
+  @Test
+  void aStopKeepsTheFormerValueAndIsSavedOnce(@TempDir Path where) throws IOException {
+    Path file = Files.writeString(where.resolve("redis.conf"), "min-slaves-to-write 1\n");
+
+    DataFiles.of(file).saveStop(file);
+    DataFiles.of(file).saveStop(file);
+
+    assertThat(Files.readString(file)).containsOnlyOnce("min-replicas-to-write 1000001\n");
+  }
 }

@@ -195,13 +195,21 @@ final class NodeCommands {
     switch (answer.kind()) {
       case TRY_AGAIN -> reply.error("TRYAGAIN " + answer.reason());
       case STOP -> reply.ok();
-      default ->
-          reply
-              .array(4)
-              .bulk(answer.kind().wireName())
-              .bulk(master.configEpoch().value())
-              .bulk(master.address().host())
-              .bulk((long) master.address().port());
+      // Older hooks read only the first four values, and so start a head correctly too.
+      case HEAD ->
+          role(reply.array(5), "replica", master, master.settings().standbyLink().orElseThrow())
+              .bulk("link");
+      case STOPPED_MASTER ->
+          role(reply.array(5), "master", master, master.address()).bulk("stopped");
+      default -> role(reply.array(4), answer.kind().wireName(), master, master.address());
     }
+  }
+
+  private static ReplyBuffer role(ReplyBuffer reply, String role, PrimaryView master, Endpoint at) {
+    return reply
+        .bulk(role)
+        .bulk(master.configEpoch().value())
+        .bulk(at.host())
+        .bulk((long) at.port());
   }
 }

@@ -18,6 +18,8 @@ import java.util.Optional;
  * @param links the last report of each proxy that has a link
  * @param completeAt when the source last had no more than the head has; empty if unknown. It may be
  *     from before this supervisor's start, and so negative
+ * @param isMarked whether the master had a {@link Guard#isStopped stop} when its guard was last
+ *     read
  */
 public record StandbyView(
     RoleRecord record,
@@ -25,11 +27,18 @@ public record StandbyView(
     ReceivedLog received,
     Optional<Feed> feed,
     List<Link> links,
-    Optional<Long> completeAt) {
+    Optional<Long> completeAt,
+    boolean isMarked) {
 
   public static final StandbyView NONE =
       new StandbyView(
-          RoleRecord.NONE, 0, ReceivedLog.EMPTY, Optional.empty(), List.of(), Optional.empty());
+          RoleRecord.NONE,
+          0,
+          ReceivedLog.EMPTY,
+          Optional.empty(),
+          List.of(),
+          Optional.empty(),
+          false);
 
   /**
    * A node's replication from the link, as its INFO shows it.
@@ -47,6 +56,23 @@ public record StandbyView(
 
   public boolean isStandby() {
     return kind().isStandby();
+  }
+
+  /** How long ago a standby last had all of the source's data; empty if unknown. */
+  public Optional<Long> lagMillis(long now) {
+    return completeAt
+        .filter(any -> kind() == GroupRole.Kind.STANDBY)
+        .map(at -> Math.max(0, now - at));
+  }
+
+  /** Whether the head receives the source's writes. */
+  public boolean isLinked() {
+    return feed.filter(Feed::isUp).isPresent();
+  }
+
+  /** How far a standby's head is behind the source's master; empty if unknown. */
+  public Optional<Long> lagBytes() {
+    return link().map(LinkStatus::lagBytes).filter(bytes -> isStandby() && bytes >= 0);
   }
 
   /** The link that speaks for the group: the one that the head uses, or else the best informed. */

@@ -15,6 +15,10 @@ public record NodeAnswer(Kind kind, String reason) {
   public enum Kind {
     MASTER,
     REPLICA,
+    /** The node is a standby's head, and starts as a replica of the link. */
+    HEAD,
+    /** The node is the master of a stopped source, and must start with its writes stopped. */
+    STOPPED_MASTER,
     /** The node was the master, and a replica has data that it lacks: force a failover. */
     FAILOVER,
     /** The node remembers a later master than this supervisor, which must have lost its state. */

@@ -28,7 +28,18 @@ public record NodeStart(Confirmations group, NodeAddress node, NodeFiles files, 
     if (!node.matches(master().address())) {
       return NodeAnswer.of(Kind.REPLICA);
     }
-    return files.kind() == NodeFiles.Kind.NONE ? withoutFiles() : withFiles();
+    NodeAnswer answer = files.kind() == NodeFiles.Kind.NONE ? withoutFiles() : withFiles();
+    return answer.kind() == Kind.MASTER ? resume() : answer;
+  }
+
+  /** Only a primary's master may take writes, even until the supervisors first reach it. */
+  private NodeAnswer resume() {
+    if (!master().standby().isStandby()) {
+      return NodeAnswer.of(group.isStopped() ? Kind.STOPPED_MASTER : Kind.MASTER);
+    }
+    return master().settings().standbyLink().isPresent()
+        ? NodeAnswer.of(Kind.HEAD)
+        : tryAgain("this node is the head of a standby, which needs the setting standby-link");
   }
 
   private NodeAnswer withFiles() {

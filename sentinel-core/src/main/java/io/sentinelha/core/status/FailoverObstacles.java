@@ -13,6 +13,7 @@ import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.core.status.Finding.Impact;
 import io.sentinelha.core.whatif.Confirmations;
 import io.sentinelha.quorum.Ballot;
+import io.sentinelha.quorum.standby.GroupRole;
 import io.sentinelha.quorum.view.Report;
 import java.util.ArrayList;
 import java.util.List;
@@ -154,6 +155,8 @@ record FailoverObstacles(
     return view.canVote()
         && view.isVoter(view.myId())
         && !master.settings().isLossless()
+        && master.settings().standbyLink().isEmpty()
+        && master.standby().kind() == GroupRole.Kind.PRIMARY
         && LosslessFindings.report(master.node()).flatMap(Report::view).isEmpty();
   }
 

@@ -125,6 +125,44 @@ public enum FindingCode {
       "Automatic failover is held back by a pause, the cooldown, or a wait that protects data.",
       "End a pause with `sentinel resume`. Otherwise wait."),
 
+  STANDBY_LINK_DOWN(
+      Section.STANDBY,
+      "The standby's head does not replicate from the source. The text has the link's reason.",
+      "Repair the source, the network or the login. The standby keeps its data."),
+  STANDBY_SYNCING(
+      Section.STANDBY, "The standby's head is receiving or loading a snapshot.", "Wait."),
+  STANDBY_BEHIND(
+      Section.STANDBY,
+      "The link is up, but the standby has not had all of the source's data for 30 s.",
+      "Check the source, the network, and the CPU of the head and the proxy."),
+  STANDBY_DIVERGED(
+      Section.STANDBY,
+      "The link refuses to sync, because the source lacks data that the standby has.",
+      "[Decide which site has the right data](second-site.md#if-the-source-loses-its-data)."),
+  STANDBY_NO_LINK(
+      Section.STANDBY,
+      "The standby has no `standby-link`, or no proxy with a link reports to the supervisor.",
+      "Set `standby-link`, or start the proxies."),
+  STANDBY_DETACHED(
+      Section.STANDBY,
+      "The standby's head runs as a master, or replicates from another server than the link.",
+      "Stop writing to it. If the link has moved, correct `standby-link`."),
+  STANDBY_INCOMPLETE(
+      Section.STANDBY,
+      "The standby's head could not run a command of the source, so it lacks data.",
+      "Set the standby up with servers that support the command."),
+  STANDBY_LOSSLESS(
+      Section.STANDBY,
+      "A standby is configured as lossless.",
+      "Set `write-safety guarded` until it is a primary."),
+  STANDBY_UNFINISHED_SWITCHOVER(
+      Section.STANDBY,
+      "The source is stopped, and this group is still a standby, so no site takes writes.",
+      "Run `sentinel standby switchover` again, or add `--abort`."),
+  SOURCE_STOPPED(
+      Section.STANDBY,
+      "A switchover to its standby has stopped this group's writes.",
+      "If the other site is the primary, shut this group down, or make it the standby."),
   REPLICA_DOWN(
       Section.NODE,
       "A replica is down, unreachable at the address that it announces, or rejects the supervisors.",
@@ -385,6 +423,7 @@ public enum FindingCode {
     FAILOVER("No failover would work"),
     NODE("A node is degraded"),
     SUPERVISOR("A supervisor is degraded"),
+    STANDBY("A standby or a stopped source"),
     SETUP("Weak points of a group"),
     PROCESS("Weak points of a supervisor"),
     PRECHECK("Checks before a switchover"),

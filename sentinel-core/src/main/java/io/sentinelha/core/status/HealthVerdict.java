@@ -3,6 +3,7 @@ package io.sentinelha.core.status;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.core.status.Finding.Impact;
 import io.sentinelha.core.status.Finding.Severity;
+import io.sentinelha.quorum.standby.GroupRole;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +20,8 @@ public record HealthVerdict(PrimaryView master, List<Finding> findings) {
 
   static HealthVerdict of(MasterFacts facts) {
     PrimaryView master = facts.master();
-    List<Finding> found = new ArrayList<>(FaultFindings.of(facts));
+    List<Finding> found = new ArrayList<>(StandbyFindings.of(facts));
+    found.addAll(FaultFindings.of(facts));
     VanishedGroup.of(facts).ifPresent(found::add);
     found.addAll(CertificateFindings.of(facts, facts.observed().network().at()));
     found.addAll(SetupFindings.of(master, facts.view().voters(master), facts.commands()));
@@ -36,9 +38,17 @@ public record HealthVerdict(PrimaryView master, List<Finding> findings) {
     return findings.stream().findFirst().filter(first -> first.severity() != Severity.ADVICE);
   }
 
+  /** A source counts as stopped also if its supervisors have no record of that. */
+  public GroupRole.Kind role() {
+    return has(FindingCode.SOURCE_STOPPED.wireName())
+        ? GroupRole.Kind.STOPPED
+        : master.standby().kind();
+  }
+
   public boolean isWritable() {
-    return findings.stream()
-        .noneMatch(f -> f.impact() == Impact.OUTAGE || f.impact() == Impact.WRITES);
+    return role() == GroupRole.Kind.PRIMARY
+        && findings.stream()
+            .noneMatch(f -> f.impact() == Impact.OUTAGE || f.impact() == Impact.WRITES);
   }
 
   public boolean isFailoverPossible() {

@@ -108,7 +108,11 @@ public record RedisSentinelState(String id, Map<String, String> info, List<Group
             .withFailoverTimeoutMillis(Math.max(1, number(fields, "failover-timeout")));
     NodeView node = node(fields, group.infos());
     List<NodeView> replicas =
-        group.replicas().stream().map(replica -> node(replica, group.infos())).toList();
+        group.replicas().stream()
+            // A standby's link leaves such an entry.
+            .filter(replica -> !"0".equals(replica.get("port")))
+            .map(replica -> node(replica, group.infos()))
+            .toList();
     Map<Endpoint, Eligibility> eligibility = new HashMap<>();
     replicas.forEach(
         r ->

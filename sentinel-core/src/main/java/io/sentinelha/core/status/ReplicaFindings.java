@@ -33,6 +33,12 @@ final class ReplicaFindings {
       found =
           Optional.of(SecondMasters.withoutData(replica))
               .filter(any -> !SecondMasters.promotedByHand(facts).equals(Optional.of(replica)));
+    } else if (isStable && facts.confirmations().awaitsSource(replica)) {
+      // The finding about the standby's link covers a replica that still has the data.
+      found =
+          Optional.of(replica)
+              .filter(facts.confirmations()::lacksAllData)
+              .map(ReplicaFindings::empty);
     } else if (isStable && !RoleChecks.follows(master, replica)) {
       long since = replica.linkDownMillis() > 0 ? replica.infoAt() - replica.linkDownMillis() : -1;
       found = Optional.of(unlinked(facts, replica).from(since));
@@ -60,6 +66,14 @@ final class ReplicaFindings {
   /** The engine marks every node as down again after a change of master, but keeps its link. */
   private static long failingSince(NodeView replica) {
     return Math.min(replica.downSince(), replica.link().lastValidReply());
+  }
+
+  private static Finding empty(NodeView replica) {
+    return FindingCode.REPLICA_UNLINKED.warning(
+        "replica "
+            + replica.address()
+            + " is empty, and cannot sync while the standby's link is down",
+        "repair the link; until then, restart no other server that would lose its data");
   }
 
   private static Finding stalled(NodeView replica, String why) {
@@ -132,6 +146,13 @@ final class ReplicaFindings {
     Endpoint at = replica.address();
     Endpoint master = facts.master().address();
     String text = at + " is not made a replica: " + reason.text();
+    if (facts.master().standby().isStandby() && reason != LeftAlone.UNRELATED) {
+      return FindingCode.LEFT_ALONE.warning(
+          text,
+          Remedy.of(
+                  "keep it running, and write nothing to it. To make the node with the most data the head: ")
+              .then(facts.commands().sentinel("failover")));
+    }
     Remedy discard =
         Remedy.of("to erase its data and make it a replica: ").then(replicaOf(facts, at, master));
     Finding.Severity severity = Finding.Severity.WARNING;

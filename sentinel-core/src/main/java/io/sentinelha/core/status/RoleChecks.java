@@ -4,6 +4,7 @@ import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.quorum.standby.GroupRole;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -29,6 +30,9 @@ public final class RoleChecks {
   public static Optional<String> whyNotMaster(PrimaryView master, String node) {
     if (!is(master.address(), node)) {
       return Optional.of("the master is " + master.address());
+    }
+    if (master.standby().kind() != GroupRole.Kind.PRIMARY) {
+      return Optional.of("the group's role is " + master.standby().kind().wireName());
     }
     boolean isDown = master.objectivelyDownSince() >= 0 && is(master.node().address(), node);
     return isDown ? Optional.of("the master is down") : Optional.empty();

@@ -56,6 +56,9 @@ final class SecondMasters {
 
   /** The replica that an operator has promoted by hand, while the master is down. */
   static Optional<NodeView> promotedByHand(MasterFacts facts) {
+    if (facts.master().standby().isStandby()) {
+      return Optional.empty(); // A failover would attach it to the link, and not keep its writes.
+    }
     Optional<History> former = facts.master().node().history();
     return facts.master().replicas().stream()
         .filter(node -> includes(facts.confirmations(), node))

@@ -1,6 +1,7 @@
 package io.sentinelha.core.status;
 
 import io.sentinelha.core.engine.TextValidator;
+import io.sentinelha.quorum.standby.WriteStop;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,13 @@ public final class SettingDrift {
 
     String get(String name) {
       return settings.getOrDefault(name, "");
+    }
+
+    /**
+     * Whether a switchover to a standby has stopped its writes, which no copy may spread or undo.
+     */
+    public boolean isStopped() {
+      return WriteStop.isMark(number("min-replicas-to-write"));
     }
 
     long number(String name) {
@@ -121,6 +129,7 @@ public final class SettingDrift {
     for (String name : COMPARED) {
       boolean isIgnored =
           (isGuarded && OF_WRITE_SAFETY.contains(name))
+              || (name.startsWith("min-replicas-") && (master.isStopped() || node.isStopped()))
               || (name.equals("min-replicas-max-lag")
                   && master.number("min-replicas-to-write") == 0);
       if (!isIgnored

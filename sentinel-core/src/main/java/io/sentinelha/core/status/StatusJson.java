@@ -7,18 +7,21 @@ import io.sentinelha.core.engine.AcceptedDifferences;
 import io.sentinelha.core.engine.Account;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.ProxyState;
+import io.sentinelha.core.engine.StandbyView;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PeerView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.core.whatif.Confirmations;
 import io.sentinelha.core.whatif.StopVerdict;
+import io.sentinelha.quorum.standby.LinkStatus;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Renders one supervisor's status as JSON. The keys are a public API. */
@@ -58,6 +61,10 @@ public record StatusJson(SupervisorView view, long now, Confirmations.Evidence e
     json.put("epoch", master.configEpoch().value());
     json.put("voters", voters).put("usable", view.checkQuorum(master).usable());
     json.put("pausedMillis", remainingPause(master));
+    json.put("role", verdict.role().wireName());
+    if (master.standby().isStandby()) {
+      standby(json.putObject("standby"), master);
+    }
     ObjectNode settings = json.putObject("settings");
     settings
         .put("quorum", master.settings().quorum())
@@ -97,6 +104,17 @@ public record StatusJson(SupervisorView view, long now, Confirmations.Evidence e
     }
   }
 
+  private void standby(ObjectNode json, PrimaryView master) {
+    StandbyView standby = master.standby();
+    Optional<LinkStatus> link = standby.link();
+    json.put("source", link.map(l -> orNull(l.source().address())).orElse(null))
+        .put("link", master.settings().standbyLink().map(Endpoint::toString).orElse(null))
+        .put("linked", standby.isLinked())
+        .put("linkState", link.map(l -> l.state().wireName()).orElse(null))
+        .put("lagMillis", standby.lagMillis(now).orElse(null))
+        .put("lagBytes", standby.lagBytes().orElse(null));
+  }
+
   private @Nullable Long remainingPause(PrimaryView master) {
     return master
         .restraint()
@@ -115,7 +133,8 @@ public record StatusJson(SupervisorView view, long now, Confirmations.Evidence e
             .thenComparing(node -> node.address().toString()));
     for (NodeView node : all) {
       boolean isMaster = node.address().equals(master.address());
-      String linked = isMaster || RoleChecks.follows(master, node) ? "ok" : "unlinked";
+      boolean isWaiting = group.awaitsSource(node) && !group.lacksAllData(node);
+      String linked = isMaster || isWaiting || RoleChecks.follows(master, node) ? "ok" : "unlinked";
       StopVerdict stop = StopVerdict.of(view, group, node);
       json.addObject()
           .put("address", node.address().toString())
@@ -153,8 +172,8 @@ public record StatusJson(SupervisorView view, long now, Confirmations.Evidence e
         finding -> all.add(FindingJson.write(finding, now).put("order", order.get(finding))));
   }
 
-  private static @Nullable String orNull(String zone) {
-    return zone.isEmpty() ? null : zone;
+  private static @Nullable String orNull(String text) {
+    return text.isEmpty() ? null : text;
   }
 
   private @Nullable Long age(long moment) {

@@ -36,6 +36,9 @@ record WriteFindings(
   /** The causes in the order in which to fix them. */
   static List<Finding> of(MasterFacts facts) {
     WriteFindings writes = new WriteFindings(facts);
+    if (facts.master().standby().isStandby()) {
+      return writes.ofHead();
+    }
     // The last INFO of an unreachable master is outdated, and a replica's is about other things.
     List<Finding> found =
         writes
@@ -51,6 +54,21 @@ record WriteFindings(
   static Optional<Finding> demotedMaster(MasterFacts facts) {
     WriteFindings writes = new WriteFindings(facts);
     return writes.unreachable().isPresent() ? Optional.empty() : writes.demoted();
+  }
+
+  /** A standby's head takes no writes, and loads a snapshot in each full sync. */
+  private List<Finding> ofHead() {
+    Optional<Finding> outage = unreachable().or(this::demoted);
+    if (outage.isPresent()) {
+      return List.of(outage.get());
+    }
+    Optional<Finding> full =
+        outOfMemory()
+            .map(
+                f ->
+                    f.withSeverity(Finding.Severity.WARNING)
+                        .withText("after a promotion, " + f.text()));
+    return Stream.of(appendFailed(), full, tooManyClients()).flatMap(Optional::stream).toList();
   }
 
   private List<Finding> refusals() {
@@ -110,6 +128,9 @@ record WriteFindings(
   private Optional<Finding> demoted() {
     if (node.reportedRole() != Role.REPLICA || master.isFailingOver()) {
       return Optional.empty();
+    }
+    if (master.standby().isStandby()) {
+      return Optional.of(StandbyFindings.strayHead(facts).from(node.reportedRoleSince()));
     }
     String other = node.follows().map(Endpoint::toString).orElse("another server");
     String text = "the master refuses writes: " + node.address() + " is a replica of " + other;

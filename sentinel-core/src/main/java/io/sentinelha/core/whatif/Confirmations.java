@@ -12,6 +12,8 @@ import io.sentinelha.core.engine.model.OffsetLog;
 import io.sentinelha.core.engine.switchover.SwitchoverPlan;
 import io.sentinelha.core.engine.switchover.TargetRequest;
 import io.sentinelha.core.engine.switchover.Waiver;
+import io.sentinelha.quorum.standby.GroupRole;
+import io.sentinelha.quorum.standby.WriteStop;
 import io.sentinelha.quorum.view.Report;
 import io.sentinelha.quorum.view.View;
 import java.util.HashMap;
@@ -107,7 +109,40 @@ public final class Confirmations {
     if (master.node().isDown()) {
       return Optional.empty(); // It would confirm the writes of the next master.
     }
+    if (awaitsSource(replica) && !lacksAllData(replica)) {
+      return Optional.empty();
+    }
     return unlinked(replica).or(() -> stall(replica)).or(() -> unproven(replica));
+  }
+
+  /** While a standby's head has no link to the source, it lets no replica connect. */
+  public boolean awaitsSource(NodeView replica) {
+    return master.standby().isStandby()
+        && master.standby().feed().filter(feed -> !feed.isUp()).isPresent()
+        && !replica.replicationUp()
+        && !replica.isLoading()
+        && replica.follows().equals(Optional.of(master.address()));
+  }
+
+  /** If such a replica counted as ready, a rolling restart would erase a standby's last copy. */
+  public boolean lacksAllData(NodeView replica) {
+    return replica.keys().orElse(0) == 0 && master.node().keys().orElse(0) > 0;
+  }
+
+  /** Whether a switchover has stopped this group. Without a record, only its master shows that. */
+  public boolean isStopped() {
+    GroupRole role = master.standby().record().chosen();
+    if (!role.equals(GroupRole.NONE)) {
+      return role.kind() == GroupRole.Kind.STOPPED;
+    }
+    return master.settings().enforcedGuard().isOn()
+        ? master.standby().isMarked()
+        : WriteStop.isMark(configured(master.node()));
+  }
+
+  /** Whether the group is meant to take writes. */
+  public boolean isPrimary() {
+    return !master.standby().isStandby() && !isStopped();
   }
 
   public boolean answers(NodeView node) {
@@ -218,10 +253,14 @@ public final class Confirmations {
    * number.
    */
   public int needed(NodeView node) {
-    Guard guard = master.settings().enforcedGuard();
-    if (guard.isOn()) {
-      return guard.minReplicas();
+    if (!isPrimary()) {
+      return 0;
     }
+    Guard guard = master.settings().enforcedGuard();
+    return guard.isOn() ? guard.minReplicas() : configured(node);
+  }
+
+  private int configured(NodeView node) {
     return node.goodReplicas() >= 0
         ? evidence.minReplicas().getOrDefault(node.address(), 1)
         : confirmsFromDisk(node) ? 1 : 0;
@@ -304,8 +343,15 @@ public final class Confirmations {
     return answers(node)
         && node.reportedRole() == Role.PRIMARY
         && !node.isLoading()
+        && !isFormerHead(node)
+        && !(isStopped() && node.goodReplicas() > 0)
         && node.goodReplicas() != 0
         && !awaitsTerm(node);
+  }
+
+  /** A node that replicates from a standby's link reports the master role in a view. */
+  private static boolean isFormerHead(NodeView node) {
+    return NodeInfo.parse(node.infoText()).role().equals(Optional.of(Role.REPLICA));
   }
 
   /** Whether a bundled server confirms nothing before an election, or before a replica returns. */

@@ -80,4 +80,15 @@ final class SettingDriftTest {
     assertThat(SettingDrift.between(node("appendonly=yes"), unknown, false)).isEmpty();
     assertThat(SettingDrift.dataLoss(node("appendonly=yes"), unknown)).isEmpty();
   }
+
+  @Test
+  void theStopOfASourceIsNeitherSpreadNorUndone() {
+    SettingDrift.NodeSettings stopped =
+        new SettingDrift.NodeSettings(Map.of("min-replicas-to-write", "1000000"), "");
+    SettingDrift.NodeSettings usual =
+        new SettingDrift.NodeSettings(Map.of("min-replicas-to-write", "0"), "");
+
+    assertThat(SettingDrift.between(stopped, usual, false)).isEmpty();
+    assertThat(SettingDrift.between(usual, stopped, false)).isEmpty();
+  }
 }

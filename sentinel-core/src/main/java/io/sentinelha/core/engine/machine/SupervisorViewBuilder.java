@@ -105,7 +105,8 @@ record SupervisorViewBuilder(EngineContext ctx, MasterRegistry registry) {
         role.links.values().stream()
             .filter(link -> master.proxies.containsKey(link.proxyId()))
             .toList(),
-        role.completeAt);
+        role.completeAt,
+        master.current().guardPoll.found.isStopped());
   }
 
   private Map<Endpoint, LeftAlone> leftAlone(MonitoredMaster master) {

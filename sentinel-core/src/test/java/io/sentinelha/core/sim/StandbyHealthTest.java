@@ -1,0 +1,223 @@
+package io.sentinelha.core.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.ProxyState;
+import io.sentinelha.core.engine.SupervisorView.NodeView;
+import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.core.engine.WriteSafety;
+import io.sentinelha.core.lifecycle.NodeAddress;
+import io.sentinelha.core.lifecycle.NodeAnswer;
+import io.sentinelha.core.lifecycle.NodeFiles;
+import io.sentinelha.core.lifecycle.NodeLifecycle;
+import io.sentinelha.core.lifecycle.NodeStart;
+import io.sentinelha.core.sim.SimulatedDataServer.StartupData;
+import io.sentinelha.core.status.Finding;
+import io.sentinelha.core.status.HealthReport;
+import io.sentinelha.core.status.HealthVerdict;
+import io.sentinelha.core.status.Observations;
+import io.sentinelha.core.status.RoleChecks;
+import io.sentinelha.core.status.StatusJson;
+import io.sentinelha.core.whatif.Confirmations;
+import io.sentinelha.core.whatif.Forecast;
+import io.sentinelha.core.whatif.StopVerdict;
+import io.sentinelha.core.whatif.WhatIf;
+import io.sentinelha.quorum.standby.GroupRole.Kind;
+import io.sentinelha.quorum.standby.LinkStatus;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** What the status and the hooks make of a guarded standby and its source. */
+final class StandbyHealthTest {
+
+  private final TwoSites sites = new TwoSites(new SimulationRun(1), true).start();
+  private final SimulationRun world = sites.world;
+  private final SimulatedSite source = sites.source;
+  private final SimulatedSite standby = sites.standby;
+
+  private static SimulatedSupervisor first(SimulatedSite site) {
+    return site.supervisors.get(0);
+  }
+
+  private long now() {
+    return world.scheduler.now();
+  }
+
+  private HealthReport report(SimulatedSite site) {
+    return HealthReport.of(first(site).view(), now());
+  }
+
+  private HealthVerdict health(SimulatedSite site) {
+    return report(site).masters().get(0);
+  }
+
+  private List<String> faults(SimulatedSite site) {
+    return health(site).findings().stream()
+        .filter(finding -> finding.severity() != Finding.Severity.ADVICE)
+        .map(Finding::code)
+        .toList();
+  }
+
+  private Confirmations group(SimulatedSite site) {
+    return new Confirmations(first(site).master(site.name), Confirmations.Evidence.NONE, now());
+  }
+
+  private void linkReports(Map<String, String> fields) {
+    ProxyState.Status proxy = new ProxyState.Status("x", "10.0.3.9:6379", "", 0, 0, 0);
+    first(standby).feed(new Event.ProxyReported(standby.name, proxy));
+    first(standby)
+        .feed(new Event.LinkReported(standby.name, "x", LinkStatus.of(fields).orElseThrow()));
+    world.run(200);
+  }
+
+  private void loseSource() {
+    world.run(3_000);
+    source.hosts().forEach(SimulatedHost::powerOff);
+    world.run(30_000);
+    assertThat(standby.servers()).noneMatch(SimulatedDataServer::isLinked);
+  }
+
+  private NodeAnswer.Kind start(SimulatedSite site) {
+    NodeAddress node = new NodeAddress(site.master().address);
+    return new NodeStart(group(site), node, NodeFiles.WITHOUT_POSITION, 60_000).answer().kind();
+  }
+
+  private NodeAnswer.Kind ready(NodeView node) {
+    return new NodeLifecycle(group(standby), new NodeAddress(node.address()))
+        .ready(node.runId())
+        .kind();
+  }
+
+  @Test
+  void aStandbyThatFollowsIsHealthyAndTakesNoWrites() {
+    world.run(11_000);
+    assertThat(faults(standby)).containsExactly("standby-no-link");
+    linkReports(Map.of("link-state", "streaming", "lag-ms", "45000"));
+    assertThat(faults(standby)).containsExactly("standby-behind");
+
+    linkReports(Map.of("link-state", "streaming", "lag-ms", "100", "lag-bytes", "7"));
+
+    assertThat(faults(standby)).isEmpty();
+    assertThat(faults(source)).isEmpty();
+    assertThat(health(standby).isWritable()).isFalse();
+    assertThat(StatusJson.of(report(standby), "1", 0))
+        .contains("\"role\":\"standby\"", "\"lagMillis\":300,\"lagBytes\":7");
+    assertThat(RoleChecks.whyNotMaster(group(standby).master(), "" + standby.master().address))
+        .isPresent();
+    assertThat(start(standby)).isEqualTo(NodeAnswer.Kind.HEAD);
+    assertThat(start(source)).isEqualTo(NodeAnswer.Kind.MASTER);
+  }
+
+  @Test
+  void anOutageOfTheSourceIsOneFindingAndBlocksNoDrain() {
+    loseSource();
+    linkReports(Map.of("link-state", "waiting", "link-reason", "no Sentinel answers"));
+
+    assertThat(faults(standby)).containsExactly("standby-link-down");
+    assertThat(health(standby).findings().get(0).text()).contains("no Sentinel answers");
+    assertThat(StopVerdict.ofAnyServer(first(standby).view(), group(standby)).reason()).isEmpty();
+    assertThat(group(standby).master().replicas())
+        .allMatch(replica -> ready(replica) == NodeAnswer.Kind.REPLICA);
+    assertThat(WhatIf.of(first(standby).view(), standby.name, now()).orElseThrow().outcome())
+        .isEqualTo(Forecast.Outcome.PROMOTION);
+
+    SimulatedDataServer former = standby.master();
+    first(standby)
+        .ask(id -> new Event.Switchover(id, standby.name, Optional.empty(), 5_000), reply -> {});
+    world.run(4_000);
+    assertThat(standby.master()).isNotSameAs(former);
+  }
+
+  @Test
+  void aReplicaThatRestartsEmptyDuringThatOutageIsNotReady() {
+    loseSource();
+    SimulatedDataServer replica = standby.servers().get(2);
+    replica.kill();
+    replica.restart(StartupData.EMPTY);
+    world.run(11_000);
+    linkReports(Map.of("link-state", "waiting"));
+
+    assertThat(faults(standby)).containsExactly("standby-link-down", "replica-unlinked");
+    assertThat(ready(new NodeAddress(replica.address).in(group(standby).master()).orElseThrow()))
+        .isEqualTo(NodeAnswer.Kind.TRY_AGAIN);
+  }
+
+  @Test
+  void aDivergedStandbyGetsNoCommandToPaste() {
+    loseSource();
+    linkReports(Map.of("link-state", "diverged"));
+
+    assertThat(faults(standby)).containsExactly("standby-diverged");
+    assertThat(health(standby).findings().get(0).command()).isEmpty();
+  }
+
+  @Test
+  void aHeadThatFollowsAnotherAddressIsNotToBePromoted() {
+    Endpoint moved = new Endpoint("10.0.3.99", 6390);
+    List<String> change = List.of("standby-link", moved.toString());
+    first(standby).ask(id -> new Event.Set(id, standby.name, change), reply -> {});
+    sites.await("the INFO", () -> health(standby).has("standby-detached"));
+
+    assertThat(health(standby).findings()).noneMatch(f -> f.remedy().contains("NO ONE"));
+  }
+
+  /** SENTINEL SET refuses that level, but a configuration file can state it. */
+  @Test
+  void aLosslessStandbyIsReported() {
+    PrimaryView m = group(standby).master();
+    PrimaryView lossless =
+        new PrimaryView(
+            m.name(),
+            m.address(),
+            m.node(),
+            m.configEpoch(),
+            m.settings().withWriteSafety(WriteSafety.LOSSLESS),
+            m.objectivelyDownSince(),
+            m.failover(),
+            m.forced(),
+            m.guardUnsatisfied(),
+            m.promotable(),
+            m.replicas(),
+            m.peers(),
+            m.restraint(),
+            m.lastLoss(),
+            m.outage(),
+            m.eligibility(),
+            m.zones(),
+            m.ignoredHellos(),
+            m.proxies(),
+            m.leftAlone(),
+            m.rememberedView(),
+            m.standby());
+
+    HealthReport report =
+        HealthReport.of(first(standby).view(), List.of(lossless), now(), Observations.NONE);
+
+    assertThat(report.masters().get(0).has("standby-lossless")).isTrue();
+  }
+
+  @Test
+  void aStoppedSourceStaysStoppedEvenWithoutItsRecord() {
+    sites.stopSource();
+    world.run(11_000);
+    linkReports(Map.of("link-state", "streaming", "lag-ms", "0", "source-stopped", "1"));
+    assertThat(faults(standby)).containsExactly("standby-unfinished-switchover");
+    assertThat(faults(source)).containsExactly("source-stopped");
+    assertThat(start(source)).isEqualTo(NodeAnswer.Kind.STOPPED_MASTER);
+
+    source.supervisors.forEach(SimulatedHost::kill);
+    source.supervisors.forEach(SimulatedSupervisor::restartWithFirstState);
+    world.run(15_000);
+    source.servers().subList(1, 3).forEach(SimulatedHost::kill);
+    world.run(15_000);
+
+    assertThat(source.roleAt(first(source)).kind()).isEqualTo(Kind.PRIMARY);
+    assertThat(health(source).role()).isEqualTo(Kind.STOPPED);
+    assertThat(health(source).findings())
+        .noneMatch(f -> f.remedy().contains("min-replicas-to-write"));
+  }
+}
