@@ -19,19 +19,21 @@ identity() { if [[ $1 == *[a-z]* && ! $SHARED_SUPERVISORS ]]; then echo "${1%%.*
 is_own_pod() { [[ ! $SHARED_SUPERVISORS || $1 == "${POD%-*}"-+([0-9])."${OWN_NAME#*.}" ]]; }
 
 # ask SUBCOMMAND [ARGUMENT...]: puts a question about this pod to each supervisor, and sets $replies.
-# Fails unless a majority agrees, and then sets $answer, $epoch, $master and a $witness.
+# Fails unless a majority agrees, and then sets $answer, $epoch, $master, $detail and a $witness.
 ask() {
   local -A votes=()
   replies='' answer=''
   for supervisor in "${supervisors[@]}"; do
     if reply=$(sentinel_at "$supervisor" "$1" "$(identity "$OWN_NAME"):6379" "${@:2}" 2>&1); then
-      read -rd '' kind number host _ <<<"$reply"
+      read -rd '' kind number host port extra _ <<<"$reply"
+      # A standby's head is the master, and is told the address of its link instead.
+      if [ "$extra" = link ]; then extra="link $host $port" host=$OWN_NAME; fi
       if [[ $host ]] && ! is_own_pod "$host"; then
         replies+="${supervisor%%.*}: $MASTER_SET is another group, whose master is $host. Install this one with another sentinel.masterSet."$'\n'
         continue
       fi
-      vote="$kind $number $(identity "$host")" && votes[$vote]+=x && count=${#votes[$vote]}
-      if ((2 * count > ${#supervisors[@]})); then answer=$kind epoch=$number master=$host witness=$supervisor; fi
+      vote="$kind $number $(identity "$host") $extra" && votes[$vote]+=x && count=${#votes[$vote]}
+      if ((2 * count > ${#supervisors[@]})); then answer=$kind epoch=$number master=$host detail=$extra witness=$supervisor; fi
     fi
     replies+="${supervisor%%.*}: ${reply//$'\n'/ }"$'\n'
   done

@@ -29,9 +29,18 @@ if [[ $(<"$config/persistence") == aof && $files == */dump.rdb ]]; then
   cat "$data/dump.rdb" >"$data/snapshot.new" && sync "$data/snapshot.new" && mv "$data/snapshot.new" "$data/appendonly.aof" || exit
 fi
 [ "$answer" = replica ] || master=
+read -r state link_host link_port <<<"$detail"
+case $state in
+  link) master='' options=(--replicaof "$link_host" "$link_port") ;;
+  stopped) # The supervisors subtract the million when this source may write again.
+    least=$(sed -n 's/^min-replicas-to-write //p' "$config/redis.conf" | tail -n 1)
+    options=(--min-replicas-to-write $((1000000 + ${least:-0})))
+    if grep -qx 'min-replicas-max-lag 0' "$config/redis.conf"; then options+=(--min-replicas-max-lag 10); fi
+    ;;
+esac
 # Redis has no directive for its zone, which the probe reports instead.
 server=$(command -v valkey-server) || { server=redis-server && unset ZONE; }
 # The image of Redis 8 loads its modules in the entrypoint, which this script replaces.
-for module in ${1:+"$1"/*.so}; do if [ -s "$module" ]; then modules+=(--loadmodule "$module"); fi; done
+for module in ${1:+"$1"/*.so}; do if [ -s "$module" ]; then options+=(--loadmodule "$module"); fi; done
 : >"${TMPDIR:-/tmp}/start"
-MASTER=$master launch redis-pod.conf "$server" "$config/redis.conf" "${modules[@]}" -
+MASTER=$master launch redis-pod.conf "$server" "$config/redis.conf" "${options[@]}" -

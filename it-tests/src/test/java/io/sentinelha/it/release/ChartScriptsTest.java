@@ -256,6 +256,19 @@ final class ChartScriptsTest {
     assertThat(Files.readAllLines(directory.resolve("questions"))).hasSize(3);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "replica 3 cache-proxy 6390 link, --replicaof cache-proxy 6390 -",
+    "master 3 cache-redis-1.shop.svc 6379 stopped, --min-replicas-to-write 100000"
+  })
+  void theMasterOfAStandbyOrAStoppedSourceStartsWithoutTakingWrites(String reply, String options)
+      throws IOException {
+    stub("valkey-cli", "echo " + reply);
+    stub("valkey-server", "echo \"$@\"; cat");
+
+    assertThat(runInSharedGroup("start-redis.sh")).contains(options).doesNotContain("\nreplicaof");
+  }
+
   @Test
   void theServerLoadsTheModulesOfItsImage() throws IOException {
     stub("valkey-cli", "echo master 0 cache-redis-1.shop.svc 6379");
