@@ -225,7 +225,9 @@ final class MasterService {
   /** The supervisor's hold if the proxy is ready for its next step; otherwise 0. */
   long quietUnder(HostPort supervisor) {
     // A proxy that cannot reach the former master must not prevent the switch away from it.
-    boolean isInPlace = routes.epoch == heldInEpoch || !routes.master.open().isEmpty();
+    boolean isInPlace =
+        routes.epoch == heldInEpoch
+            || (!routes.master.open().isEmpty() && !router.isRoleChanging());
     boolean quiet = routes.master.held() && busyGroups == 0 && isInPlace;
     return quiet ? router.holdOf(supervisor) : 0;
   }

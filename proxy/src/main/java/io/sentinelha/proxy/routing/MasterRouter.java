@@ -145,6 +145,11 @@ public final class MasterRouter {
     return roles.isStandby();
   }
 
+  /** Whether the clients may yet have to move, although the epoch of the change is known. */
+  public boolean isRoleChanging() {
+    return roles.isChanging();
+  }
+
   /** Whether the master port has nowhere to go, however long its clients wait. */
   public boolean refusesClients() {
     return isStandby() && !forwards;

@@ -31,6 +31,11 @@ final class RoleTracker {
     reports.remove(supervisor);
   }
 
+  /** Whether a supervisor has saved a later role than the one in force. */
+  boolean isChanging() {
+    return reports.values().stream().anyMatch(r -> r.report.role().proposed().compareTo(role) > 0);
+  }
+
   boolean isStandby() {
     return role.isStandby();
   }
