@@ -135,7 +135,8 @@ final class LinkSession extends ByteToMessageDecoder {
   }
 
   private void begin(List<String> words) {
-    if (words.size() != 3 || !(words.get(1) + words.get(2)).matches("\\?-1|\\w{40}\\d{1,18}")) {
+    if (words.size() != 3
+        || !(words.get(1) + " " + words.get(2)).matches("\\? -1|\\w{40} \\d{1,18}")) {
       refuse("PSYNC needs a replication ID and an offset");
       return;
     }

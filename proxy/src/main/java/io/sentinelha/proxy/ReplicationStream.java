@@ -103,12 +103,21 @@ final class ReplicationStream {
   }
 
   private long number(char type) {
-    if (line.length() < 2 || line.charAt(0) != type || line.charAt(1) == '-') {
+    if (line.length() < 2 || line.charAt(0) != type || !hasOnlyDigits()) {
       // An error quotes no data, but anything else may be part of a value.
       throw new IllegalArgumentException(
           line.indexOf("-") == 0 ? line.toString() : "its stream is not in the protocol of Redis");
     }
     return Long.parseLong(line, 1, line.length(), 10);
+  }
+
+  private boolean hasOnlyDigits() {
+    for (int i = 1; i < line.length(); i++) {
+      if (line.charAt(i) < '0' || line.charAt(i) > '9') {
+        return false;
+      }
+    }
+    return true;
   }
 
   private byte[] expected() {
