@@ -20,7 +20,7 @@ final class FollowChecks {
   static List<String> obstacles(String info, SourceFacts source) {
     List<String> found = new ArrayList<>();
     NodeStats stats = NodeStats.parse(info);
-    if (info.contains("run_id:" + source.runId())) {
+    if (!source.runId().isEmpty() && info.contains("run_id:" + source.runId())) {
       found.add("is the source's master itself: correct source-sentinels or source-server");
     }
     String version = source.server().replaceFirst("^(\\w+) ", "$1_version:");

@@ -170,7 +170,11 @@ record RoleClient(SupervisorClient supervisor, String name, Progress progress) {
     try (SupervisorConnection session = supervisor.open()) {
       List<String> hold =
           List.of("SENTINEL", "STANDBY", "HOLD", name, Long.toString(duration.toMillis()));
-      return session.send(hold).value() instanceof RespValue.Int drained && drained.value() == 1;
+      SupervisorReply reply = session.send(hold);
+      if (reply.isError("NOPERM")) {
+        session.requireSuccess(reply);
+      }
+      return reply.value() instanceof RespValue.Int drained && drained.value() == 1;
     }
   }
 

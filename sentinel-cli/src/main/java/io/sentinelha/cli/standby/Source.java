@@ -93,16 +93,24 @@ final class Source implements AutoCloseable {
       supervisors = explained(supervised.get()::all);
       return;
     }
-    if (!isForced && !facts.sentinels().isEmpty()) {
-      for (Instance replica : client.request("REPLICAS", facts.name()).instances()) {
-        if (!replica.isRunning() && replica.address().isReachable()) {
-          throw new CommandFailedException(
-              "the source's replica %s is down, so it could return, be promoted and take writes. Start it, or send the source's Sentinels 'SENTINEL RESET %s' if it is gone for good"
-                  .formatted(replica.address(), facts.name()));
-        }
-      }
+    List<Endpoint> down = unreachedReplicas();
+    if (!isForced && !down.isEmpty()) {
+      throw new CommandFailedException(
+          "the source's replica %s is down, so it could return, be promoted and take writes. Start it, or send the source's Sentinels 'SENTINEL RESET %s' if it is gone for good"
+              .formatted(down.get(0), facts.name()));
     }
     nodes.all().forEach(node -> set(node, REPLICAS, guardOf(node).minReplicas()));
+  }
+
+  /** The replicas that {@link #stop} and {@link #resume} miss, because they are down. */
+  List<Endpoint> unreachedReplicas() {
+    if (supervised.isPresent() || facts.sentinels().isEmpty()) {
+      return List.of();
+    }
+    return client.request("REPLICAS", facts.name()).instances().stream()
+        .filter(replica -> !replica.isRunning() && replica.address().isReachable())
+        .map(Instance::address)
+        .toList();
   }
 
   /** Returns once the master refuses writes. */

@@ -2,8 +2,8 @@ package io.sentinelha.cli.standby;
 
 import io.sentinelha.cli.client.Amounts;
 import io.sentinelha.cli.client.CommandFailedException;
-import io.sentinelha.cli.client.GroupStatus;
 import io.sentinelha.cli.client.Poll;
+import io.sentinelha.core.engine.History;
 import io.sentinelha.quorum.standby.GroupRole.Kind;
 import io.sentinelha.quorum.standby.LinkStatus;
 import java.time.Duration;
@@ -62,11 +62,26 @@ record SyncWait(RoleClient group) {
               .map(link -> describe(link, status, time))
               .orElse("no proxy reports on the link"));
     }
-    return group.supervisor().group(group.name()).nodes().stream()
-        .filter(node -> node.running() && node.role().equals("replica") && !node.isLinked())
-        .map(GroupStatus.Node::address)
-        .findFirst()
-        .map(replica -> "the replica " + replica + " copies the data from the head" + time);
+    return replicaWithoutData(time);
+  }
+
+  /** Asks the nodes, because a supervisor's last INFO of a replica may be older than the sync. */
+  private Optional<String> replicaWithoutData(String time) {
+    try (Nodes nodes = Nodes.of(group.supervisor(), group.name())) {
+      Optional<String> id = nodes.master().info().history().map(History::id);
+      return nodes.replicas().stream()
+          .filter(
+              node ->
+                  !node.info().linkUp().orElse(false)
+                      || !node.info().history().map(History::id).equals(id))
+          .findFirst()
+          .map(node -> "the replica " + node.address() + " copies the data from the head" + time);
+    } catch (CommandFailedException e) {
+      if (e.status() == CommandFailedException.ACCESS_DENIED) {
+        throw e;
+      }
+      return Optional.of(e.text()); // The supervisors will mark the node as down.
+    }
   }
 
   private static String describe(LinkStatus link, RoleStatus status, String time) {

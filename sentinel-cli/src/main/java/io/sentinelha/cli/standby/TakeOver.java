@@ -3,10 +3,12 @@ package io.sentinelha.cli.standby;
 import io.sentinelha.cli.client.CommandFailedException;
 import io.sentinelha.cli.client.NodeConnection;
 import io.sentinelha.cli.client.Poll;
+import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.History;
 import io.sentinelha.quorum.standby.GroupRole.Kind;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * The steps in which a standby takes over from its source. The source stops before the standby is
@@ -21,18 +23,23 @@ record TakeOver(RoleClient group, Nodes own, Source source) {
   /**
    * @param from the status before the source is stopped. If the group changes later, an abort may
    *     have let the source write again
+   * @param unsaved gets each server of the source that a restart would let write again
    * @return whether the group was promoted
    */
-  boolean run(RoleStatus from, Duration timeout) {
+  boolean run(RoleStatus from, Duration timeout, Consumer<Endpoint> unsaved) {
     Poll poll = Poll.every(RoleClient.INTERVAL).atMost(timeout);
     while (!group.hold(HOLD)) {
       group.pause(poll, "the proxies have not finished their clients' requests");
     }
     source.stop();
+    // Before the promotion, because a command that is run again after it no longer visits the
+    // source.
+    source.save().forEach(unsaved);
     awaitLastWrites(poll);
     if (!source.isStopped()) {
       throw new CommandFailedException("the source has failed over, or takes writes again");
     }
+    group.hold(HOLD); // A distant source may have used up most of the first one.
     return group.tryChange(from, Kind.PRIMARY).role() == Kind.PRIMARY;
   }
 

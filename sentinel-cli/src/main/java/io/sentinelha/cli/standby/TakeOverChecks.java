@@ -27,6 +27,10 @@ record TakeOverChecks(List<String> objections, List<String> warnings) {
   private static final Pattern CLIENT =
       Pattern.compile("(?m)^.* name=(\\S*) .* flags=(\\S+) .* cmd=(\\S+) user=(\\S+)");
 
+  /** The last commands of connections that only watch a server, as those of a link do. */
+  private static final Pattern MONITORING =
+      Pattern.compile("(NULL|auth|hello|ping|info|role|acl|client|command|config|script)(\\|.*)?");
+
   /** They describe how a site is reached, so they differ as a rule. */
   private static final Set<String> OF_THE_SITE =
       Set.of("protected-mode", "tls-auth-clients", "tls-protocols", SettingDrift.MODULES);
@@ -53,7 +57,7 @@ record TakeOverChecks(List<String> objections, List<String> warnings) {
     return new NodeSettings(node.settings("*"), node.infoText());
   }
 
-  private void compareSettings(NodeSettings source, NodeSettings head) {
+  void compareSettings(NodeSettings source, NodeSettings head) {
     SettingDrift.dataLoss(source, head)
         .ifPresent(
             why -> objections.add("unlike the source, " + why + ": see 'sentinel set-server'"));
@@ -62,14 +66,10 @@ record TakeOverChecks(List<String> objections, List<String> warnings) {
         .forEach(difference -> warnings.add("here, " + difference + " as at the source"));
   }
 
-  private void compareUsers(List<UserDrift.Difference> differences, String clients) {
+  void compareUsers(List<UserDrift.Difference> differences, String clients) {
     Set<String> connected = new HashSet<>();
+    Set<String> working = new HashSet<>();
     Set<String> internal = new HashSet<>();
-    for (StandardUser user : StandardUser.values()) {
-      if (user != StandardUser.APP) {
-        internal.add(user.userName());
-      }
-    }
     for (Matcher client = CLIENT.matcher(clients); client.find(); ) {
       // Each site has its own logins for replicas, Sentinels and administrators.
       boolean isInternal =
@@ -77,6 +77,15 @@ record TakeOverChecks(List<String> objections, List<String> warnings) {
               || client.group(2).contains("S")
               || client.group(3).matches("client(\\|list)?");
       (isInternal ? internal : connected).add(client.group(4));
+      if (!isInternal && !MONITORING.matcher(client.group(3)).matches()) {
+        working.add(client.group(4));
+      }
+    }
+    internal.removeAll(working); // The applications may share such a login.
+    for (StandardUser user : StandardUser.values()) {
+      if (user != StandardUser.APP) {
+        internal.add(user.userName());
+      }
     }
     internal.remove(AclRules.DEFAULT_USER);
     for (UserDrift.Difference difference : differences) {

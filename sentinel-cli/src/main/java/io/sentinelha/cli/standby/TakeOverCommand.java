@@ -8,6 +8,7 @@ import io.sentinelha.cli.client.InterruptHook;
 import io.sentinelha.cli.client.MasterName;
 import io.sentinelha.cli.client.NodeConnection;
 import io.sentinelha.cli.client.Progress;
+import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.History;
 import io.sentinelha.quorum.standby.GroupRole.Kind;
 import io.sentinelha.quorum.standby.LinkStatus;
@@ -120,6 +121,7 @@ final class TakeOverCommand extends ClientCommand {
     if (!TakeOver.abort(group, source)) {
       throw notAStandby(group.status());
     }
+    warnMissed(source);
     return report(
         "aborted",
         "The source %s takes writes, and %s is its standby."
@@ -147,14 +149,6 @@ final class TakeOverCommand extends ClientCommand {
       hook.remove();
     }
     String head = group.awaitMaster();
-    source
-        .save()
-        .forEach(
-            node ->
-                warn(
-                    "the source's server "
-                        + node
-                        + " cannot save its configuration, and takes writes again if it restarts"));
     return report(
         "done",
         "%s is the primary; its master is %s. The source %s refuses writes."
@@ -206,7 +200,8 @@ final class TakeOverCommand extends ClientCommand {
   private void takeOver(RoleClient group, Nodes own, Source source, RoleStatus from) {
     String why = "the standby has changed meanwhile, or no majority of its supervisors agreed";
     try {
-      if (new TakeOver(group, own, source).run(from, Duration.ofMillis(timeoutMillis))) {
+      if (new TakeOver(group, own, source)
+          .run(from, Duration.ofMillis(timeoutMillis), this::warnUnsaved)) {
         return;
       }
     } catch (CommandFailedException e) {
@@ -217,12 +212,28 @@ final class TakeOverCommand extends ClientCommand {
       if (!TakeOver.abort(group, again)) {
         return; // Only the answer was lost.
       }
+      warnMissed(again);
     } catch (CommandFailedException e) {
       throw new CommandFailedException(
           CommandFailedException.IN_DOUBT,
           why + "\nThen the abort failed: " + e.text() + "\nNow " + UNFINISHED);
     }
     throw new CommandFailedException("aborted, and the source takes writes again: " + why);
+  }
+
+  private void warnUnsaved(Endpoint node) {
+    warn(
+        "the source's server "
+            + node
+            + " cannot save its configuration, and takes writes again if it restarts");
+  }
+
+  private void warnMissed(Source source) {
+    for (Endpoint replica : source.unreachedReplicas()) {
+      warn(
+          "the source's replica %s is down, and may return stopped: check its min-replicas-to-write then"
+              .formatted(replica));
+    }
   }
 
   private int report(String outcome, String line) {
