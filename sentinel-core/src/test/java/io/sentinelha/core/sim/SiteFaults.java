@@ -74,7 +74,8 @@ final class SiteFaults {
       case STANDBY_RESTARTS -> restartStandby(millis);
       case STANDBY_IS_PARTITIONED -> isolate(standby, 1 + random.nextInt(2), millis);
       case SUPERVISORS_FAIL -> failSupervisors(standby, millis);
-      case SOURCE_RETURNS_EMPTY -> restartSource(StartupData.EMPTY, false, millis);
+      case SOURCE_RETURNS_EMPTY ->
+          restartSource(StartupData.EMPTY, false, random.nextBoolean() ? 1 : millis);
       case SOURCE_RETURNS_OLD -> restartSource(StartupData.OLD, false, millis);
       case SOURCE_RETURNS_WITH_NEW_IDS -> restartSource(anyData(), true, millis);
       case SOURCE_PROMOTES_AN_OLD_REPLICA -> promoteOldReplica();
@@ -160,7 +161,7 @@ final class SiteFaults {
   private void restartSource(StartupData with, boolean isAppendOnly, long millis) {
     for (SimulatedDataServer server : source.servers()) {
       server.isAppendOnly |= isAppendOnly;
-      crash(server, with, server.isMaster() ? millis : millis + 500);
+      crash(server, with, server.isMaster() ? millis : millis + Math.min(500, millis));
     }
   }
 

@@ -51,6 +51,7 @@ public final class StandbyChecker implements SimulationObserver {
   private boolean hasWritten;
   private long consentedAt;
   private long uncountedAt;
+  private long unguardedAt;
   private long lackedReplicaAt;
 
   StandbyChecker(SimulatedSite source, SimulatedSite standby, SimulatedLink link) {
@@ -105,6 +106,8 @@ public final class StandbyChecker implements SimulationObserver {
     require(now - consentedAt < POLLING_MILLIS, MAJORITY, "only " + consenting + " do");
     boolean isCounted = open.stream().anyMatch(session -> hasGuard(session.server()));
     uncountedAt = isCounted ? uncountedAt : now;
+    unguardedAt =
+        hasGuard(source.master()) && link.isRunning() && consenting >= 2 ? unguardedAt : now;
     require(now - uncountedAt < POLLING_MILLIS, APART, "the link satisfies the source's guard");
     boolean hasReplica =
         source.isHealthy()
@@ -117,6 +120,10 @@ public final class StandbyChecker implements SimulationObserver {
   /** An unguarded master still counts the link among its replicas, and has to fork for it. */
   @Override
   public void linked(SimulatedDataServer server) {
+    require(
+        !hasGuard(server) || world.scheduler.now() - unguardedAt < POLLING_MILLIS,
+        APART,
+        "the link uses a guarded master");
     require(
         !server.isMaster() || world.scheduler.now() - lackedReplicaAt < POLLING_MILLIS,
         APART,

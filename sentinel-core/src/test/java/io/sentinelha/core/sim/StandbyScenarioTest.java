@@ -47,6 +47,62 @@ final class StandbyScenarioTest {
     assertThat(standby.servers()).allMatch(server -> server.data().keys() == keys);
   }
 
+  /** The link's last survey still shows the server's former data. */
+  @Test
+  void aSourceThatRestartsEmptyBetweenTwoSurveysErasesNothing() {
+    for (int phase = 0; phase < 1_000; phase += 250) {
+      TwoSites idle = new TwoSites(new SimulationRun(1), false).start();
+      idle.stopSource();
+      SimulatedDataServer master = idle.source.master();
+      idle.source.servers().stream().filter(s -> s != master).forEach(SimulatedHost::kill);
+      idle.world.run(5_000 + phase);
+      long keys = idle.standby.master().data().keys();
+
+      master.kill();
+      master.restart(StartupData.EMPTY);
+      idle.world.run(5_000);
+
+      assertThat(idle.standby.master().data().keys()).isPositive().isEqualTo(keys);
+    }
+  }
+
+  @Test
+  void theStandbyFollowsAFailoverThatLosesTheLastWrites() {
+    world.run(3_000);
+    SimulatedDataServer former = source.master();
+    List<SimulatedHost> apart =
+        List.of(former, List.copyOf(sites.link.sessions.values()).get(0).server());
+    source.hosts().stream()
+        .filter(host -> !apart.contains(host))
+        .forEach(host -> apart.forEach(lost -> world.network.cut(lost, host)));
+    world.run(500);
+    int lostWrite = sites.accepted.length() - 1;
+    world.run(200);
+    assertThat(standby.master().data().contains(lostWrite)).isTrue();
+    sites.await("the failover", () -> source.master() != former);
+
+    world.network.heal();
+    sites.await("the full sync", sites::isCurrent);
+
+    assertThat(standby.master().data().contains(lostWrite)).isFalse();
+  }
+
+  @Test
+  void aStoppedSourceStaysStoppedInAFailover() {
+    TwoSites guarded = new TwoSites(new SimulationRun(1), true).start();
+    guarded.stopSource();
+    guarded.world.run(3_000);
+    SimulatedDataServer former = guarded.source.master();
+
+    former.kill();
+    for (int millis = 0; millis < 10_000; millis++) {
+      guarded.world.run(1);
+      assertThat(guarded.source.servers()).allMatch(s -> s == former || s.guard().isStopped());
+    }
+
+    assertThat(guarded.source.master()).isNotSameAs(former);
+  }
+
   @Test
   void aHeadIsReplacedAndPromotedWhileTheSourceHasLongBeenDown() {
     source.hosts().forEach(SimulatedHost::powerOff);

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Breaks each principle of the stock failover, and checks that its scripted test then fails. */
+/** Breaks each principle of a failover or a standby, and checks that its scripted test fails. */
 final class PrincipleMutationTest {
 
   private static Arguments mutation(
@@ -112,7 +112,33 @@ final class PrincipleMutationTest {
             "model.MonitoredMaster",
             "ctx.isVoter(o.peer.runId) && condition",
             "condition",
-            "LeftAloneTest.aNonVoterDoesNotConfirmTheConfigurationForAnEarlyDemotion"));
+            "LeftAloneTest.aNonVoterDoesNotConfirmTheConfigurationForAnEarlyDemotion"),
+        ofLink(
+            "a failover may lose nothing",
+            "SyncRule",
+            "kept >= data.floor()",
+            "kept >= data.latest().orElseThrow().offset()",
+            "theStandbyFollowsAFailoverThatLosesTheLastWrites"),
+        ofLink(
+            "the snapshot is not checked",
+            "SyncVerdict",
+            "return snapshot.history().equals(least.history()) && snapshot.offset() >= least.offset();",
+            "return true;",
+            "aSourceThatRestartsEmptyBetweenTwoSurveysErasesNothing"),
+        mutation(
+            "standby: a stopped source resumes in a failover",
+            "model.MonitoredMaster",
+            "return role.isStopped() ?",
+            "return role.version < 0 ?",
+            "StandbyScenarioTest.aStoppedSourceStaysStoppedInAFailover"));
+  }
+
+  private static Arguments ofLink(
+      String name, String type, String original, String replacement, String scenario) {
+    return Arguments.of(
+        "standby: " + name,
+        StandbyMutations.link(name, "StandbyScenarioTest." + scenario, type, original, replacement),
+        new Object[0]);
   }
 
   @ParameterizedTest(name = "{0}")

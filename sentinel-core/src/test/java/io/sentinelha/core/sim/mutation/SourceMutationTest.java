@@ -59,6 +59,15 @@ final class SourceMutationTest {
 
   @Test
   @Slow
+  void everyMutationOfAStandbyIsFound() {
+    assertThat(
+            MutationRunner.detectAll(
+                StandbyMutations.ALL, StandbyMutations.LATE, one -> System.out.println(one.row())))
+        .allSatisfy(one -> assertThat(one.seed()).as(one.mutation().name()).isPresent());
+  }
+
+  @Test
+  @Slow
   void everyMutationIsFound() {
     assertThat(
             MutationRunner.detectAll(

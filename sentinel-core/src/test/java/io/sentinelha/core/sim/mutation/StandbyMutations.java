@@ -9,8 +9,12 @@ import static io.sentinelha.core.sim.StandbyChecker.RECOVERS;
 import static io.sentinelha.core.sim.mutation.SourceMutation.engine;
 
 import java.util.List;
+import java.util.Map;
 
-/** Deliberate bugs that the simulation of two sites must detect. */
+/**
+ * Deliberate bugs that the simulation of two sites must detect. {@link PrincipleMutationTest} has
+ * those that need a rare timing.
+ */
 final class StandbyMutations {
 
   static final List<SourceMutation> ALL =
@@ -58,18 +62,6 @@ final class StandbyMutations {
               "&& kept >= data.floor()",
               ""),
           link(
-              "a failover may lose nothing",
-              RECOVERS,
-              "SyncRule",
-              "kept >= data.floor()",
-              "kept >= data.latest().orElseThrow().offset()"),
-          link(
-              "the snapshot is not checked",
-              NOT_ERASED,
-              "SyncVerdict",
-              "return snapshot.history().equals(least.history()) && snapshot.offset() >= least.offset();",
-              "return true;"),
-          link(
               "the consent to discard outlasts the first sync",
               RECOVERS,
               "GroupRole",
@@ -92,17 +84,27 @@ final class StandbyMutations {
               ONE_WRITER,
               "model.MonitoredMaster",
               "configEpoch.value() + record.proposed().since()",
-              "0"),
-          engine(
-              "a stopped source resumes in a failover",
-              ONE_WRITER,
-              "model.MonitoredMaster",
-              "return role.isStopped() ?",
-              "return role.version < 0 ?"));
+              "0"));
+
+  /** Seeds that are tried first. One that is outdated only costs time. */
+  static final Map<String, Integer> LATE =
+      Map.of(
+          "one supervisor opens the link",
+          23,
+          "the link uses a guarded master",
+          13,
+          "the link prefers the master",
+          7,
+          "the link does not wait for a lagging server",
+          17,
+          "a restart passes for a failover",
+          42,
+          "a late promotion counts",
+          7);
 
   private StandbyMutations() {}
 
-  private static SourceMutation link(
+  static SourceMutation link(
       String name, String breaks, String type, String original, String replacement) {
     return new SourceMutation(
         name, breaks, "quorum", "io.sentinelha.quorum.standby." + type, original, replacement);
