@@ -55,6 +55,11 @@ final class Source implements AutoCloseable {
     return explained(() -> new Source(client, facts, progress));
   }
 
+  /** With new connections. The profile is not read again, because it may be a pipe. */
+  Source reopen(Progress progress) {
+    return explained(() -> new Source(client, facts, progress));
+  }
+
   /** The client layer's advice is about the options for the command's own group. */
   private static <T> T explained(Supplier<T> step) {
     try {

@@ -208,7 +208,7 @@ final class TakeOverCommand extends ClientCommand {
       why = e.text();
     }
     // The old connections may be what has failed.
-    try (Source again = Source.open(group.link().source(), sourceProfile, group.progress())) {
+    try (Source again = source.reopen(group.progress())) {
       if (!TakeOver.abort(group, again)) {
         return; // Only the answer was lost.
       }
