@@ -33,9 +33,11 @@ read -r state link_host link_port <<<"$detail"
 case $state in
   link) master='' options=(--replicaof "$link_host" "$link_port") ;;
   stopped) # The supervisors subtract the million when this source may write again.
-    least=$(sed -n 's/^min-replicas-to-write //p' "$config/redis.conf" | tail -n 1)
+    while read -r name value _; do
+      case $name in min-replicas-to-write) least=$value ;; min-replicas-max-lag) lag=$value ;; esac
+    done <"$config/redis.conf"
     options=(--min-replicas-to-write $((1000000 + ${least:-0})))
-    if grep -qx 'min-replicas-max-lag 0' "$config/redis.conf"; then options+=(--min-replicas-max-lag 10); fi
+    if [ "$lag" = 0 ]; then options+=(--min-replicas-max-lag 10); fi
     ;;
 esac
 # Redis has no directive for its zone, which the probe reports instead.

@@ -155,7 +155,7 @@ proxy-pod.conf: | {{- include "ha.proxyPodConf" $root | nindent 2 }}
   {{- if include "ha.hasLink" $root }}{{ include "ha.linkConf" $root | nindent 2 }}{{ end }}
 proxy.conf: | {{- include "ha.proxyConf" $root | nindent 2 }}
 {{- if include "ha.hasLink" $root }}
-{{ include "ha.linkProfiles" $root }}
+source.profile: | {{- include "ha.sourceProfile" $root | nindent 2 }}
 {{- end }}
 {{- end }}
 {{- end }}

@@ -67,16 +67,7 @@ source-tls yes
 {{- include "ha.sourceAccess" (list . "source-user source-pass source-sentinel-user source-sentinel-pass source-tls-ca-cert-file source-tls-cert-file source-tls-key-file") }}
 {{- end }}
 
-{{/* The profiles of standby.sh. */}}
-{{- define "ha.linkProfiles" -}}
-own.profile: |
-  supervisors ${SENTINELS}
-  password "{{ if include "ha.isShared" . }}${SENTINEL_PASSWORD}{{ else }}${ADMIN_PASSWORD}{{ end }}"
-  server-password "${ADMIN_PASSWORD}"
-  {{- if include "ha.tlsSecret" . }}
-  cacert /tls/ca.crt
-  cert /tls/tls.crt
-  key /tls/tls.key
-  {{- end }}
-source.profile: | {{- include "ha.sourceAccess" (list . "server-user server-password user password cacert cert key") | trim | nindent 2 }}
+{{/* For standby.sh. */}}
+{{- define "ha.sourceProfile" -}}
+{{ include "ha.sourceAccess" (list . "server-user server-password user password cacert cert key") | trim }}
 {{- end }}
