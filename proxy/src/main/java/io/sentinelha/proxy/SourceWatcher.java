@@ -213,7 +213,8 @@ final class SourceWatcher {
       return subject + "runs in cluster mode, which a standby cannot follow";
     }
     if (!master.isMaster()) {
-      return subject + "is a replica, or the head of a standby, and not a master";
+      return subject
+          + "is a replica, or the head of a standby. If it follows this group, this group is the primary: check which site you are at";
     }
     if (!master.isReady()) {
       return subject + "is loading its data, or reports no replication ID";

@@ -60,7 +60,7 @@ record NextSteps(
     out.println("\nThen check the group. Its members need about 15 s to find each other:\n");
     checkCommands().forEach(command -> out.println("  " + command));
     if (hasNewLink) {
-      out.println("\nTo make this group a standby of the source, run:\n");
+      out.println("\nIf this group is to copy the source, and give up its own data, run:\n");
       out.println("  sentinel standby follow " + plan.name());
     }
     out.println(

@@ -6,6 +6,7 @@ import io.sentinelha.core.status.RdbCompatibility;
 import io.sentinelha.quorum.standby.SourceFacts;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Decides whether a data node could follow a source, from its INFO and the link's survey. */
@@ -36,5 +37,13 @@ final class FollowChecks {
               .formatted(Amounts.bytes(stats.maxMemory()), Amounts.bytes(source.dataBytes())));
     }
     return found;
+  }
+
+  /** Why a group with data is probably the one to keep, as after a mix-up of two profiles. */
+  static Optional<String> signOfTheWrongGroup(SourceFacts source, boolean isWrittenTo) {
+    if (isWrittenTo) {
+      return Optional.of("Clients are writing to this group");
+    }
+    return source.keys() == 0 ? Optional.of("The source is empty") : Optional.empty();
   }
 }

@@ -44,6 +44,11 @@ final class FollowCommand extends ClientCommand {
   @Option(names = "--discard", description = "Replace the group's data with the source's.")
   private boolean discards;
 
+  @Option(
+      names = "--force",
+      description = "Discard although the source is empty, or clients are writing to this group.")
+  private boolean isForced;
+
   @Option(names = "--yes", description = "Do not ask before discarding data.")
   private boolean yes;
 
@@ -124,17 +129,22 @@ final class FollowCommand extends ClientCommand {
         return Optional.empty();
       }
       String loss =
-          "this replaces the %s of the %s group at %s%s with the %s of the source %s"
+          "this replaces the %s of the %s group at %s with the %s of the source %s"
               .formatted(
                   Amounts.keys(keys),
                   status.role().wireName(),
                   nodes.master().address(),
-                  isWrittenTo(nodes.master()) ? ", to which clients are writing right now," : "",
                   Amounts.keys(source.keys()),
                   source.address());
-      if (!discards) {
+      Optional<String> doubt =
+          FollowChecks.signOfTheWrongGroup(source, isWrittenTo(nodes.master()));
+      if (!discards || (doubt.isPresent() && !isForced)) {
         throw new CommandFailedException(
-            "nothing was changed, because " + loss + ". Take a backup, and add --discard");
+            "nothing was changed, because %s.%s Check that the profile is that of the future standby. If it is, take a backup, and use --discard%s"
+                .formatted(
+                    loss,
+                    doubt.map(why -> " " + why + ".").orElse(""),
+                    doubt.isPresent() ? " --force" : ""));
       }
       return Optional.of(loss);
     }

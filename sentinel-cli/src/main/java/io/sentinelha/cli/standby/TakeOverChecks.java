@@ -9,8 +9,10 @@ import io.sentinelha.core.status.UserDrift;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -25,7 +27,8 @@ import java.util.regex.Pattern;
 record TakeOverChecks(List<String> objections, List<String> warnings) {
 
   private static final Pattern CLIENT =
-      Pattern.compile("(?m)^.* name=(\\S*) .* flags=(\\S+) .* cmd=(\\S+) user=(\\S+)");
+      Pattern.compile(
+          "(?m)^.* addr=(?<address>\\S+).* name=(?<name>\\S*) .* flags=(?<flags>\\S+) .* cmd=(?<command>\\S+) user=(?<user>\\S+)");
 
   /** The last commands of connections that only watch a server, as those of a link do. */
   private static final Pattern MONITORING =
@@ -67,18 +70,24 @@ record TakeOverChecks(List<String> objections, List<String> warnings) {
   }
 
   void compareUsers(List<UserDrift.Difference> differences, String clients) {
-    Set<String> connected = new HashSet<>();
+    Map<String, String> connected = new HashMap<>(); // One client of each user.
     Set<String> working = new HashSet<>();
     Set<String> internal = new HashSet<>();
     for (Matcher client = CLIENT.matcher(clients); client.find(); ) {
       // Each site has its own logins for replicas, Sentinels and administrators.
       boolean isInternal =
-          client.group(1).startsWith("sentinel-")
-              || client.group(2).contains("S")
-              || client.group(3).matches("client(\\|list)?");
-      (isInternal ? internal : connected).add(client.group(4));
-      if (!isInternal && !MONITORING.matcher(client.group(3)).matches()) {
-        working.add(client.group(4));
+          client.group("name").startsWith("sentinel-")
+              || client.group("flags").contains("S")
+              || client.group("command").matches("client(\\|list)?");
+      String user = client.group("user");
+      String example = client.group("address") + " (last command: " + client.group("command") + ")";
+      if (isInternal) {
+        internal.add(user);
+      } else if (MONITORING.matcher(client.group("command")).matches()) {
+        connected.putIfAbsent(user, example);
+      } else {
+        connected.put(user, example);
+        working.add(user);
       }
     }
     internal.removeAll(working); // The applications may share such a login.
@@ -90,12 +99,13 @@ record TakeOverChecks(List<String> objections, List<String> warnings) {
     internal.remove(AclRules.DEFAULT_USER);
     for (UserDrift.Difference difference : differences) {
       if (difference.locksOut() && !internal.contains(difference.user())) {
-        boolean isInUse = connected.contains(difference.user());
-        (isInUse ? objections : warnings)
-            .add(
-                "here, the source's user "
-                    + difference
-                    + (isInUse ? ", and clients use it: see 'sentinel set-user'" : ""));
+        String what = "on the standby, the source's user " + difference;
+        String client = connected.get(difference.user());
+        if (client == null) {
+          warnings.add(what);
+        } else {
+          objections.add(what + ", and the client " + client + " uses it: see 'sentinel set-user'");
+        }
       }
     }
   }

@@ -108,7 +108,7 @@ final class TakeOverCommand extends ClientCommand {
 
   private CommandFailedException notAStandby(RoleStatus status) {
     return new CommandFailedException(
-        "nothing was changed: %s is %s, and not a standby. Run this command with the standby's profile, or make this group one with 'sentinel standby follow'"
+        "nothing was changed: %s is %s, and not a standby. Run this command with the standby's profile, and give the source's as --source-profile"
             .formatted(
                 master.get(), status.role() == Kind.STOPPED ? "a stopped source" : "a primary"));
   }

@@ -27,6 +27,16 @@ final class FollowChecksTest {
   }
 
   @Test
+  void anEmptySourceOrABusyGroupSuggestsTheWrongProfile() {
+    SourceFacts empty = new SourceFacts("", "", "old:1", "", "a", REDIS, 0, 0, "", false);
+    SourceFacts filled = new SourceFacts("", "", "old:1", "", "a", REDIS, 9, 1, "", false);
+
+    assertThat(FollowChecks.signOfTheWrongGroup(empty, false)).isPresent();
+    assertThat(FollowChecks.signOfTheWrongGroup(filled, true)).isPresent();
+    assertThat(FollowChecks.signOfTheWrongGroup(filled, false)).isEmpty();
+  }
+
+  @Test
   void groupCannotFollowItself() {
     assertThat(obstacles("", "own", REDIS, "")).singleElement().asString().contains("itself");
     assertThat(obstacles("", "", REDIS, "")).isEmpty();

@@ -32,7 +32,10 @@ final class TakeOverChecksTest {
     lacks("shop", client("", "N", "ping", "shop"));
     lacks("reports", client("", "N", "get", "shop"));
 
-    assertThat(checks.objections()).singleElement().asString().contains("'shop'", "set-user");
+    assertThat(checks.objections())
+        .singleElement()
+        .asString()
+        .contains("'shop'", "a:1 (last command: ping)", "set-user");
     assertThat(checks.warnings()).singleElement().asString().contains("'reports'");
   }
 
