@@ -32,7 +32,7 @@ record TakeOver(RoleClient group, Nodes own, Source source) {
       group.pause(poll, "the proxies have not finished their clients' requests");
     }
     source.stop();
-    // Before the promotion, because a command that is run again after it no longer visits the
+    // Before the promotion, because a command that is run again after it no longer changes the
     // source.
     source.save().forEach(unsaved);
     awaitLastWrites(poll);

@@ -87,7 +87,10 @@ final class TakeOverCommand extends ClientCommand {
   public Integer call() {
     RoleClient group = new RoleClient(target, master.get(), new Progress(err()));
     RoleStatus status = group.settled();
-    if (status.role() == Kind.PRIMARY && status.epoch() > 0 && !aborts) {
+    if (status.role() == Kind.PRIMARY && hasStoppedSource(group, status)) {
+      if (aborts) {
+        throw finished();
+      }
       return report(
           "done",
           group.name() + " is a primary already; its master is " + group.awaitMaster() + ".");
@@ -106,6 +109,24 @@ final class TakeOverCommand extends ClientCommand {
     }
   }
 
+  /** Tells a finished switchover from a command that was given the profiles the wrong way round. */
+  private boolean hasStoppedSource(RoleClient group, RoleStatus status) {
+    Optional<SourceFacts> facts =
+        status.link().map(LinkStatus::source).filter(source -> source.problem().isEmpty());
+    if (facts.isEmpty()) {
+      return false;
+    }
+    try (Source source = Source.open(facts.get(), sourceProfile, group.progress())) {
+      return source.isStopped();
+    }
+  }
+
+  private CommandFailedException finished() {
+    return new CommandFailedException(
+        "nothing was changed: the switchover has finished, and %s is a primary. To go back, make the source its standby, and switch over to it"
+            .formatted(master.get()));
+  }
+
   private CommandFailedException notAStandby(RoleStatus status) {
     return new CommandFailedException(
         "nothing was changed: %s is %s, and not a standby. Run this command with the standby's profile, and give the source's as --source-profile"
@@ -119,7 +140,7 @@ final class TakeOverCommand extends ClientCommand {
           "dry-run", "The source " + source.master().address() + " would take writes again.");
     }
     if (!TakeOver.abort(group, source)) {
-      throw notAStandby(group.status());
+      throw finished();
     }
     warnMissed(source);
     return report(
