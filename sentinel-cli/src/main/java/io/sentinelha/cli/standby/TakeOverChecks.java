@@ -74,11 +74,11 @@ record TakeOverChecks(List<String> objections, List<String> warnings) {
     Set<String> working = new HashSet<>();
     Set<String> internal = new HashSet<>();
     for (Matcher client = CLIENT.matcher(clients); client.find(); ) {
-      // Each site has its own logins for replicas, Sentinels and administrators.
+      // Each site has its own logins for replicas, Sentinels, links and administrators.
       boolean isInternal =
           client.group("name").startsWith("sentinel-")
               || client.group("flags").contains("S")
-              || client.group("command").matches("client(\\|list)?");
+              || client.group("command").matches("info|client(\\|list)?|config(\\|get)?");
       String user = client.group("user");
       String example = client.group("address") + " (last command: " + client.group("command") + ")";
       if (isInternal) {

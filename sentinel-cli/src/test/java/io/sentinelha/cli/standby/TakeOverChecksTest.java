@@ -42,6 +42,7 @@ final class TakeOverChecksTest {
   @Test
   void eachSiteMayHaveItsOwnInternalLogins() {
     lacks("link", client("", "S", "replconf", "link"), client("", "N", "config|get", "link"));
+    lacks("link", client("", "N", "info", "link")); // It replicates from a replica.
     lacks("watcher", client("sentinel-1234-cmd", "N", "publish", "watcher"));
     lacks("root", client("", "N", "client|list", "root"));
     lacks("admin", client("", "N", "get", "admin"));
