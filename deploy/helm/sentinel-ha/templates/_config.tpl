@@ -122,6 +122,10 @@ kubernetes-label-pods {{ join "," $labels }}
 {{- if and (include "ha.hasCluster" .) (include "ha.supervisors" .) }}
 cluster.discovery static
 cluster.static.seeds {{ range include "ha.supervisors" . | splitList " " }}sup@{{ . }} {{ end }}
+{{- /* By default, a cluster of one member never fails over. */}}
+{{- if and (eq (int $s.replicaCount) 1) (not (regexMatch "(?im)^ *cluster[.]min.voters " (default "" $s.configuration))) }}
+cluster.min-voters 1
+{{- end }}
 {{- end }}
 {{ $s.configuration }}
 {{- end }}
@@ -149,6 +153,12 @@ persistence: {{ include "ha.persistence" $root }}
 {{- else if eq (last .) "sentinel" -}}
 sentinel.conf: | {{- include "ha.sentinelConf" $root | nindent 2 }}
 sentinel-pod.conf: | {{- include "ha.sentinelPodConf" $root | nindent 2 }}
+{{- if include "ha.tlsSecret" $root }}
+tls.profile: |
+  cacert /tls/ca.crt
+  cert /tls/tls.crt
+  key /tls/tls.key
+{{- end }}
 {{- else -}}
 proxy-pod.conf: | {{- include "ha.proxyPodConf" $root | nindent 2 }}
   include /config/proxy.conf

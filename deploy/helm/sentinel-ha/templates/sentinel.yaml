@@ -11,6 +11,10 @@
           lifecycle: { preStop: { exec: { command: [sleep, "5"] } } }
           {{- include "ha.httpProbes" $s | nindent 10 }}
           {{- include "ha.container" $pod | nindent 10 }}
+            {{- /* Commands that an operator runs in this pod then need no TLS options. */}}
+            {{- if include "ha.tlsSecret" . }}
+            - { name: SENTINEL_PROFILE, value: /config/tls.profile }
+            {{- end }}
             {{- $lines := default "" $s.configuration }}
             {{- if include "ha.hasCluster" . }}
             - { name: SENTINEL_NODE__NAME, value: "sup@$(OWN_NAME)" }

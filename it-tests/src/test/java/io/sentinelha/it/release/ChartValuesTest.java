@@ -1,5 +1,6 @@
 package io.sentinelha.it.release;
 
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -116,6 +117,31 @@ final class ChartValuesTest {
         .containsOnlyOnce("old-tls");
     assertThat(between(rendered, "kind: Deployment", "---")).contains("old-login", "old-tls");
     assertThat(render("{}")).doesNotContain("6390", "ADMIN_PASSWORD");
+  }
+
+  @Test
+  void commandsInASupervisorsPodFindTheTlsFiles() throws IOException {
+    String chart = render("tls: {enabled: true, existingSecret: s}");
+
+    assertThat(chart).containsOnlyOnce("SENTINEL_PROFILE, value: /config/tls.profile");
+    assertThat(Chart.files(chart).get("tls.profile"))
+        .contains("cacert /tls/ca.crt", "cert /tls/tls.crt", "key /tls/tls.key");
+    assertThat(render("{}")).doesNotContain("SENTINEL_PROFILE");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, '', 1", "1, cluster.min-voters 2, 2", "2, '', ''"})
+  void onlyALoneSupervisorMayFailOverAlone(int count, String line, String voters)
+      throws IOException {
+    String values = "{replica: {enabled: false}, sentinel: {replicaCount: %d, configuration: '%s'}}";
+
+    assertThat(
+            ("" + Chart.files(render(values.formatted(count, line))).get("sentinel.conf"))
+                .lines()
+                .filter(directive -> directive.startsWith("cluster.min-voters "))
+                .map(directive -> directive.split(" ")[1])
+                .collect(joining()))
+        .isEqualTo(voters);
   }
 
   @Test
