@@ -20,7 +20,7 @@ spec:
   {{- if and $retention (dig "enabled" true $retention) }}
   persistentVolumeClaimRetentionPolicy: {{ omit $retention "enabled" | toJson }}
   {{- end }}
-  {{- if and (include "ha.isPersistent" .values) (not .values.persistence.existingClaim) }}
+  {{- if include "ha.hasOwnClaims" .values }}
   volumeClaimTemplates:
     - {{- include "ha.claim" . | nindent 6 }}
   {{- end }}

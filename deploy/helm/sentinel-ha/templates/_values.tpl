@@ -94,6 +94,11 @@ defaults of an older chart, so a value that was added later may be absent with i
 {{ if dig "persistence" "enabled" true . }}true{{ end }}
 {{- end }}
 
+{{/* Takes the values of a component. Whether each pod has a PersistentVolumeClaim of its own. */}}
+{{- define "ha.hasOwnClaims" -}}
+{{ if and (include "ha.isPersistent" .) (not .persistence.existingClaim) }}true{{ end }}
+{{- end }}
+
 {{- define "ha.tlsSecret" -}}
 {{- if (.Values.tls).enabled -}}
 {{- if not (or .Values.tls.existingSecret (.Values.tls.certManager).issuerRef) -}}
@@ -122,6 +127,9 @@ imagePullPolicy: {{ .Values.image.pullPolicy }}
 
 {{- define "ha.ownImage" -}}
 {{- $tag := .Values.sentinel.image.tag | default .Chart.AppVersion | toString -}}
+{{- if regexMatch "bitnami[a-z]*/(redis|valkey)-sentinel$" .Values.sentinel.image.repository -}}
+{{- fail "sentinel.image is Bitnami's Sentinel, which cannot run this chart's supervisors: name the image of Sentinel HA, and remove the tag" -}}
+{{- end -}}
 {{- if regexMatch "^(0[.]2|1[.][01])[.][0-9]+$" $tag -}}
 {{- fail (printf "sentinel.image.tag is %s, but this chart's data pods need supervisors of 1.2.0 or later: remove the tag, or raise it" $tag) -}}
 {{- end -}}

@@ -28,6 +28,21 @@
 {{- end }}
 {{- end }}
 {{- end }}
+{{- /* Kubernetes would reject these too, but only after Helm has changed other objects. */}}
+{{- range $component, $values := include "ha.statefulSets" . | fromJson }}
+{{- with (lookup "apps/v1" "StatefulSet" $.Release.Namespace (print $name "-" $component)).spec }}
+{{- $key := ternary "replica" "sentinel" (eq $component "redis") }}
+{{- if ne (empty .volumeClaimTemplates) (empty (include "ha.hasOwnClaims" $values)) }}
+{{- fail (printf "%s.persistence.enabled and .existingClaim cannot be turned on or off, because Kubernetes cannot change a StatefulSet's volumes: install a new release, and import the data" $key) }}
+{{- end }}
+{{- range .volumeClaimTemplates }}
+{{- $class := ternary (.spec.storageClassName | default "-") "" (hasKey .spec "storageClassName") }}
+{{- if ne ($values.persistence.storageClass | default $class) $class }}
+{{- fail (printf "%s.persistence.storageClass cannot change, because Kubernetes cannot change a StatefulSet's volumes: set it to %q" $key $class) }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- end }}
 {{- $first := dict "argocd.argoproj.io/sync-wave" "-1" }}
 apiVersion: v1
 kind: ConfigMap

@@ -3,6 +3,15 @@
 {{- if not (or (include "ha.hasData" .) .Values.auth.enabled) }}
 {{- fail "shared supervisors hold every group's password, so they need one of their own: leave auth.enabled on" }}
 {{- end }}
+{{- /* For a release that has data pods now, fixed.yaml names the real mistake. */}}
+{{- if not (or (include "ha.hasData" .) (include "ha.isInstalled" .)) }}
+{{- range $value, $isSet := dict "backup.enabled" (.Values.backup).enabled "writeSafety" (include "ha.isLossless" .) "commonConfiguration" .Values.commonConfiguration "sentinel.masterSet" .Values.sentinel.masterSet }}
+{{- if $isSet }}{{ fail (printf "%s has no effect in a release of only supervisors: set it in each group's release" $value) }}{{ end }}
+{{- end }}
+{{- end }}
+{{- if and (or $external.existingSecret $external.settings) (not (include "ha.isShared" .)) }}
+{{- fail "sentinel.external has no addresses, so the release would run supervisors of its own: list the shared ones, or remove sentinel.external" }}
+{{- end }}
 {{- if include "ha.isShared" . }}
 {{- if not (include "ha.hasData" .) }}
 {{- fail "replica.enabled=false runs only supervisors, and sentinel.external.addresses runs none: set only one of them" }}

@@ -29,16 +29,16 @@ final class ChartObjectsTest {
       serviceAccount: {name: account}
       tls: {enabled: true, certManager: {issuerRef: {name: ca}}}
       networkPolicy: {enabled: true, allowExternal: false}
-      backup: {enabled: true, volume: {emptyDir: {}}}
+      backup: {enabled: %3$s, volume: {emptyDir: {}}}
       proxy: {resources: &limits {limits: {cpu: 1}}}
       metrics:
         enabled: true
         resources: *limits
         serviceMonitor: {enabled: true}
         prometheusRule: {enabled: true, alertLabels: {team: shop}}
-      writeSafety: lossless
-      replica: {resources: *limits, clientResources: *limits, %s}
-      sentinel: {resources: *limits, %s}
+      writeSafety: %4$s
+      replica: {resources: *limits, clientResources: *limits, %1$s}
+      sentinel: {resources: *limits, %2$s}
       """;
 
   @TempDir private Path directory;
@@ -51,7 +51,7 @@ final class ChartObjectsTest {
   @CsvSource({"true, false", "true, true", "false, false"})
   void everyObjectMeetsTheUsualPolicies(boolean hasData, boolean isShared) throws IOException {
     Manifest manifest =
-        render(EVERYTHING.formatted("enabled: " + hasData, isShared ? Chart.EXTERNAL : ""));
+        render(EVERYTHING.formatted("enabled: " + hasData, isShared ? Chart.EXTERNAL : "", hasData, hasData ? "lossless" : "guarded"));
 
     assertThat(manifest.objects())
         .allSatisfy(

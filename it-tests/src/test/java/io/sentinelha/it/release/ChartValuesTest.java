@@ -53,6 +53,10 @@ final class ChartValuesTest {
           standby: {source: {server: old}}           | standby
           {standby: {source: {server: "old:6379"}}, writeSafety: lossless} | a standby cannot have
           {standby: {source: {server: "old:6379"}}, proxy: {enabled: false}} | needs data pods and proxies
+          sentinel: {external: {existingSecret: s}}  | has no addresses
+          {replica: {enabled: false}, backup: {enabled: true}} | backup.enabled has no effect
+          {replica: {enabled: false}, writeSafety: lossless} | writeSafety has no effect
+          sentinel: {image: {repository: bitnami/redis-sentinel}} | name the image of Sentinel HA
           proxy: {replicas: 2}                       | replicas
           proxy: {replicaCount: null}                | --reset-then-reuse-values
           """)
