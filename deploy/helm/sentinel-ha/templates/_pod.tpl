@@ -220,7 +220,7 @@ env:
   valueFrom:
     secretKeyRef:
       name: {{ $auth.existingSecret | default (include "ha.name" (first .)) }}
-      key: {{ $auth.existingSecretPasswordKey }}
+      key: {{ $auth.existingSecretPasswordKey | default "redis-password" }}
 {{- end }}
 {{- end }}
 

@@ -4,7 +4,7 @@ apiVersion: v1
 kind: Secret
 {{ include "ha.metadata" (dict "root" .) }}
 stringData:
-  {{ .Values.auth.existingSecretPasswordKey }}: {{ include "ha.password" . | quote }}
+  {{ .Values.auth.existingSecretPasswordKey | default "redis-password" }}: {{ include "ha.password" . | quote }}
 {{- end }}
 {{- /* An upgrade that names a generated Secret as the existing one would otherwise delete it. */}}
 {{- $keep := dict "helm.sh/resource-policy" "keep" }}

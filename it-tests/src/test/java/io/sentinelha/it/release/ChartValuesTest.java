@@ -148,6 +148,19 @@ final class ChartValuesTest {
         .isEqualTo(voters);
   }
 
+  /** Bitnami's values.yaml leaves them empty. */
+  @Test
+  void emptyKeysOfSecretsMeanTheDefaults() throws IOException {
+    String values = "{auth: {password: p, %s}, tls: {enabled: true, existingSecret: s, %s}}";
+
+    assertThat(
+            Manifest.parse(render(
+                values.formatted(
+                    "existingSecretPasswordKey: ''",
+                    "certFilename: '', certKeyFilename: '', certCAFilename: ''"))).pods())
+        .isEqualTo(Manifest.parse(render(values.formatted("", ""))).pods());
+  }
+
   @Test
   void extraLinesKeepTheAppendOnlyFile() throws IOException {
     assertThat(render("commonConfiguration: maxmemory 200mb"))
