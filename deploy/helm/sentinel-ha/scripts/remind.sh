@@ -11,6 +11,9 @@ agrees() {
 if ! agrees "${supervisors[0]}" && [[ $(call "$reported" 6379 role 2>&1) == master* && $1 != --force ]]; then
   echo "$reported runs as the master. To keep it, delete $record in the waiting pods. To restore $master, and discard the newer writes, add --force." && exit 1
 fi
+if ((${#supervisors[@]} == 1)) && ! agrees "${supervisors[0]}"; then
+  echo "A supervisor accepts $master as the master only from another supervisor, and there is only one. Run three, and try again." && exit 1
+fi
 sender=${supervisors[-1]}
 for supervisor in "${supervisors[@]}"; do
   # The first hello only triggers a DNS lookup of the master.

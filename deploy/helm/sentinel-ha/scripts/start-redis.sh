@@ -14,9 +14,9 @@ until ask_role start-role waited $SECONDS ${empty:+"$empty"} && [[ $answer =~ ma
   case $answer in
     failover) sentinel_at "$witness" failover ;;
     outdated)
-      echo "The supervisors have lost their state: $last_master was the master in epoch $last_epoch. Run 'bash /config/remind.sh' in the data pod with the highest epoch in $record."
+      [ "$replies" = "${shown:-}" ] || echo "The supervisors have lost their state: $last_master was the master in epoch $last_epoch. Run 'bash /config/remind.sh' in the data pod with the highest epoch in $record."
       # That is usual for a group that is installed again. The delay lets pod 0 start if it was a later master.
-      if [[ $SHARED_SUPERVISORS && $last_master == "$OWN_NAME" && $files ]] && ((++outdated > 10)); then bash "${0%/*}/remind.sh"; fi
+      if [[ $SHARED_SUPERVISORS && $last_master == "$OWN_NAME" && $files ]] && ((++outdated % 11 == 0)); then bash "${0%/*}/remind.sh"; fi
       ;;
     *) [ "$replies" = "${shown:-}" ] || echo "Waiting for a role from a majority of the supervisors:"$'\n'"$replies" ;;
   esac

@@ -51,7 +51,12 @@ final class ChartObjectsTest {
   @CsvSource({"true, false", "true, true", "false, false"})
   void everyObjectMeetsTheUsualPolicies(boolean hasData, boolean isShared) throws IOException {
     Manifest manifest =
-        render(EVERYTHING.formatted("enabled: " + hasData, isShared ? Chart.EXTERNAL : "", hasData, hasData ? "lossless" : "guarded"));
+        render(
+            EVERYTHING.formatted(
+                "enabled: " + hasData,
+                isShared ? Chart.EXTERNAL : "",
+                hasData,
+                hasData ? "lossless" : "guarded"));
 
     assertThat(manifest.objects())
         .allSatisfy(

@@ -269,6 +269,17 @@ final class ChartScriptsTest {
     assertThat(runInSharedGroup("start-redis.sh")).contains(options).doesNotContain("\nreplicaof");
   }
 
+  /** It would ignore a hello in its own name. */
+  @Test
+  void aLoneSupervisorIsNotSentTheRecordedMaster() throws IOException {
+    stub("valkey-cli", "echo \"$@\" >>questions; echo cache-redis-0");
+    Files.writeString(directory.resolve("last-master"), "2 cache-redis-2\n");
+
+    assertThat(runWithStub("sentinel: {replicaCount: 1, quorum: 1}", "", "remind.sh || :"))
+        .contains("there is only one");
+    assertThat(directory.resolve("questions")).content().doesNotContain("publish");
+  }
+
   @Test
   void theServerLoadsTheModulesOfItsImage() throws IOException {
     stub("valkey-cli", "echo master 0 cache-redis-1.shop.svc 6379");

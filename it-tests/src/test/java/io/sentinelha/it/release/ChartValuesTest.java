@@ -137,7 +137,8 @@ final class ChartValuesTest {
   @CsvSource({"1, '', 1", "1, cluster.min-voters 2, 2", "2, '', ''"})
   void onlyALoneSupervisorMayFailOverAlone(int count, String line, String voters)
       throws IOException {
-    String values = "{replica: {enabled: false}, sentinel: {replicaCount: %d, configuration: '%s'}}";
+    String values =
+        "{replica: {enabled: false}, sentinel: {replicaCount: %d, configuration: '%s'}}";
 
     assertThat(
             ("" + Chart.files(render(values.formatted(count, line))).get("sentinel.conf"))
@@ -154,10 +155,12 @@ final class ChartValuesTest {
     String values = "{auth: {password: p, %s}, tls: {enabled: true, existingSecret: s, %s}}";
 
     assertThat(
-            Manifest.parse(render(
-                values.formatted(
-                    "existingSecretPasswordKey: ''",
-                    "certFilename: '', certKeyFilename: '', certCAFilename: ''"))).pods())
+            Manifest.parse(
+                    render(
+                        values.formatted(
+                            "existingSecretPasswordKey: ''",
+                            "certFilename: '', certKeyFilename: '', certCAFilename: ''")))
+                .pods())
         .isEqualTo(Manifest.parse(render(values.formatted("", ""))).pods());
   }
 
