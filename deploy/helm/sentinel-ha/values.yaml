@@ -85,6 +85,7 @@ proxy:
   tolerations: []
 
 standby: # See docs/from-bitnami.md.
+  enabled: false
   source: { sentinels: [], masterSet: mymaster, server: "" }
   auth: { existingSecret: "", existingSecretPasswordKey: redis-password, user: "", sentinel: true }
   tls: { existingSecret: "", clientCertificate: true }

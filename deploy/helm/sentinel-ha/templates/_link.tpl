@@ -1,11 +1,11 @@
 {{/* The link of a standby. The role is the supervisors' state, so no value sets it. */}}
 
 {{- define "ha.hasLink" -}}
-{{- $source := (.Values.standby).source | default dict -}}
-{{- if or $source.sentinels $source.server -}}
-{{- if and $source.sentinels $source.server }}{{ fail "standby.source has both sentinels and server: keep one" }}{{ end -}}
-{{- if not (include "ha.hasProxy" .) }}{{ fail "standby.source needs data pods and proxies: set replica.enabled and proxy.enabled" }}{{ end -}}
-{{- if include "ha.isLossless" . }}{{ fail (printf "a standby cannot have writeSafety %s: remove standby.source, and restore a backup instead" .Values.writeSafety) }}{{ end -}}
+{{- if (.Values.standby).enabled -}}
+{{- $source := .Values.standby.source | default dict -}}
+{{- if eq (empty $source.sentinels) (empty $source.server) }}{{ fail "standby.source needs either sentinels or server: set exactly one" }}{{ end -}}
+{{- if not (include "ha.hasProxy" .) }}{{ fail "standby.enabled needs data pods and proxies: set replica.enabled and proxy.enabled" }}{{ end -}}
+{{- if include "ha.isLossless" . }}{{ fail (printf "a standby cannot have writeSafety %s: turn standby.enabled off, and restore a backup instead" .Values.writeSafety) }}{{ end -}}
 true
 {{- end -}}
 {{- end }}

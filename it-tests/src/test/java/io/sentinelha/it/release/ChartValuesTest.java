@@ -49,14 +49,15 @@ final class ChartValuesTest {
           replica: {replicaCount: 0, persistentVolumeClaimRetentionPolicy: {whenScaled: Delete}} | would delete all data
           sentinel: {external: {addresses: [a, b]}}  | needs sentinel.external.existingSecret
           sentinel: {quorum: 1, external: {addresses: [s-sentinel.ops], existingSecret: s}} | list each one
-          standby: {source: {server: "old:6379", sentinels: ["old:26379"]}} | keep one
+          standby: {enabled: true, source: {server: "old:6379", sentinels: ["old:26379"]}} | exactly one
+          standby: {enabled: true}                   | exactly one
           standby: {source: {server: old}}           | standby
-          {standby: {source: {server: "old:6379"}}, writeSafety: lossless} | a standby cannot have
-          {standby: {source: {server: "old:6379"}}, proxy: {enabled: false}} | needs data pods and proxies
           sentinel: {external: {existingSecret: s}}  | has no addresses
           {replica: {enabled: false}, backup: {enabled: true}} | backup.enabled has no effect
           {replica: {enabled: false}, writeSafety: lossless} | writeSafety has no effect
           sentinel: {image: {repository: bitnami/redis-sentinel}} | name the image of Sentinel HA
+          {standby: {enabled: true, source: {server: "old:6379"}}, writeSafety: lossless} | a standby cannot have
+          {standby: {enabled: true, source: {server: "old:6379"}}, proxy: {enabled: false}} | needs data pods and proxies
           proxy: {replicas: 2}                       | replicas
           proxy: {replicaCount: null}                | --reset-then-reuse-values
           """)
@@ -105,6 +106,7 @@ final class ChartValuesTest {
         render(
             """
             standby:
+              enabled: true
               source: {sentinels: ["a:26379", "b:26379"], masterSet: old}
               auth: {existingSecret: old-login, user: admin}
               tls: {existingSecret: old-tls, clientCertificate: false}
