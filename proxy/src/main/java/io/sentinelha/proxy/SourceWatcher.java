@@ -185,6 +185,7 @@ final class SourceWatcher {
         -1,
         -1,
         "",
+        false,
         false);
   }
 
@@ -200,7 +201,8 @@ final class SourceWatcher {
         info.number("used_memory_dataset"),
         info.keys(),
         info.modules(),
-        found.isStopped);
+        found.isStopped,
+        !info.isMaster());
   }
 
   private static String problemOf(SourceInfo master, List<SourceServer> all) {

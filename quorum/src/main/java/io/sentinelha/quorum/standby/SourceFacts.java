@@ -14,6 +14,7 @@ import java.util.Map;
  * @param dataBytes the memory that its data takes
  * @param modules their names, separated by commas
  * @param isStopped a switchover has stopped its writes
+ * @param isReplica its master is a replica, as the head of a standby is
  */
 public record SourceFacts(
     String sentinels,
@@ -25,7 +26,8 @@ public record SourceFacts(
     long dataBytes,
     long keys,
     String modules,
-    boolean isStopped) {
+    boolean isStopped,
+    boolean isReplica) {
 
   Map<String, String> fields() {
     Map<String, String> fields = new LinkedHashMap<>();
@@ -39,6 +41,7 @@ public record SourceFacts(
     fields.put("source-keys", Long.toString(keys));
     fields.put("source-modules", modules);
     fields.put("source-stopped", isStopped ? "1" : "0");
+    fields.put("source-replica", isReplica ? "1" : "0");
     return fields;
   }
 
@@ -53,7 +56,8 @@ public record SourceFacts(
         number(fields, "source-data-bytes"),
         number(fields, "source-keys"),
         fields.getOrDefault("source-modules", ""),
-        number(fields, "source-stopped") == 1);
+        number(fields, "source-stopped") == 1,
+        number(fields, "source-replica") == 1);
   }
 
   static long number(Map<String, String> fields, String name) {

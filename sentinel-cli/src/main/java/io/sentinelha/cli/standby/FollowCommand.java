@@ -11,6 +11,7 @@ import io.sentinelha.cli.client.Poll;
 import io.sentinelha.cli.client.Progress;
 import io.sentinelha.cli.client.SupervisorClient;
 import io.sentinelha.quorum.standby.GroupRole.Kind;
+import io.sentinelha.quorum.standby.LinkStatus;
 import io.sentinelha.quorum.standby.SourceFacts;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -68,6 +69,11 @@ final class FollowCommand extends ClientCommand {
     List<SupervisorClient> supervisors = group.all();
     requireSettings(group, supervisors);
     RoleStatus status = group.settled();
+    Optional<SourceFacts> seen = status.link().map(LinkStatus::source);
+    // Waiting would erase this primary as soon as someone promoted its standby, as for a drill.
+    if (status.role() == Kind.PRIMARY && seen.filter(SourceFacts::isReplica).isPresent()) {
+      throw new CommandFailedException("nothing was changed: " + seen.get().problem());
+    }
     SourceFacts source = group.link().source();
     boolean changesRole = discards || !status.role().isStandby();
     Optional<String> loss = changesRole ? check(group, status, source) : Optional.empty();

@@ -55,7 +55,9 @@ final class PromoteCommand extends ClientCommand {
       throw new CommandFailedException("another command has changed the role meanwhile");
     }
     String head = group.awaitMaster();
-    warn(risk);
+    if (yes) {
+      warn(risk); // Otherwise the question has said it.
+    }
     return report(group.name() + " is a primary; its master is " + head + ".", status);
   }
 

@@ -44,7 +44,7 @@ record SyncWait(RoleClient group) {
       if (stuck.isOver() || !poll.awaitNext()) {
         throw unfinished(
             obstacle.get()
-                + ". The group stays a standby and keeps trying; this command waits again");
+                + ". The group is a standby now, takes no writes, and keeps trying. Run the command again to wait longer. If the source is a standby too, no site takes writes: run 'sentinel standby promote' at the one with the good data");
       }
     }
   }
