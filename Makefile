@@ -5,7 +5,7 @@
 	sync-faults check-protocol dist chaos memory-stress docs clean
 .PHONY: history-check kube-check systemd-check upgrade-check combined-check server-upgrade-check compare power-cycle
 .PHONY: frameworks-check site commands-check
-.PHONY: libraries-check
+.PHONY: libraries-check standby-check
 
 MVN ?= mvn -B
 MKDOCS ?= mkdocs
@@ -106,6 +106,9 @@ frameworks-check: ## Celery, RQ, Spring and Redisson with default timeouts and a
 
 libraries-check: ## all client libraries with a ledger through faults, at guarded and lossless; ARGS
 	$(MVN) package -pl it-tests -am -Dtest=LibraryLedgersTest -Dsoak=true $(ARGS) -Dsurefire.failIfNoSpecifiedTests=false
+
+standby-check: ## move in, follow a second site with 1 GB, and kill switchovers at each step; ARGS
+	$(MVN) package -pl it-tests -am -Dtest='MovingInTest,TwoSitesTest,InterruptedSwitchoverTest' -Dsoak=true $(ARGS) -Dsurefire.failIfNoSpecifiedTests=false
 
 demo: ## show a failover and a switchover on this machine, with timings
 	bin/sentinel demo

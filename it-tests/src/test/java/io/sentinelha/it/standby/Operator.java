@@ -1,0 +1,59 @@
+package io.sentinelha.it.standby;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sentinelha.cli.client.CommandFailedException;
+import io.sentinelha.cli.standby.StandbyCommand;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine;
+
+/** Runs {@code sentinel standby} for one group and its source, in this JVM. */
+record Operator(SiteGroup group, SiteGroup source) {
+
+  record Result(int status, String output) {}
+
+  /** What follows {@code sentinel standby}, for a subcommand and its options. */
+  List<String> arguments(String line, List<Integer> supervisorPorts) throws IOException {
+    List<String> words = new ArrayList<>(List.of(line.split(" ")));
+    words.addAll(List.of(group.name, "--profile", group.profile(supervisorPorts).toString()));
+    if (line.startsWith("switchover")) {
+      words.addAll(List.of("--source-profile", source.profile(List.of()).toString()));
+    }
+    return words;
+  }
+
+  Result attempt(String line) throws IOException {
+    StringWriter output = new StringWriter();
+    PrintWriter writer = new PrintWriter(output, true);
+    int status =
+        new CommandLine(new StandbyCommand())
+            .setOut(writer)
+            .setErr(writer)
+            .setExecutionExceptionHandler(
+                (failure, command, parsed) -> {
+                  if (failure instanceof CommandFailedException failed) {
+                    writer.println(failed.text());
+                    return failed.status();
+                  }
+                  throw failure;
+                })
+            .execute(arguments(line, group.site.supervisorPorts()).toArray(String[]::new));
+    assertThat(output.toString()).doesNotContain("secret-of");
+    return new Result(status, output.toString());
+  }
+
+  /** Requires success, and returns the output. */
+  String run(String line) throws IOException {
+    Result result = attempt(line);
+    assertThat(result.status).as("%s: %s", line, result.output).isZero();
+    return result.output;
+  }
+
+  Operator reversed() {
+    return new Operator(source, group);
+  }
+}

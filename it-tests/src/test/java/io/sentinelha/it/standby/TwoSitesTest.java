@@ -1,0 +1,150 @@
+package io.sentinelha.it.standby;
+
+import static io.sentinelha.it.Waits.until;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sentinelha.group.ServerProcess;
+import io.sentinelha.it.Product;
+import io.sentinelha.it.Resources;
+import io.sentinelha.testkit.Soak;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestReporter;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Follows docs/second-site.md, with a delay between the sites. */
+final class TwoSitesTest {
+
+  private static final int DELAY_MILLIS = Soak.count("standby.delay", 2, 50);
+  private static final int MEGABYTES = Soak.count("standby.mb", 20, 1_000);
+  private static final int SWITCHOVERS = Soak.count("standby.switchovers", 1, 6);
+
+  @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+  private static Path directory;
+
+  private static Site siteA;
+  private static Site siteB;
+
+  @RegisterExtension final Resources resources = new Resources();
+
+  @BeforeAll
+  static void startSupervisors() throws IOException {
+    siteA = Site.supervised(directory.resolve("a"));
+    siteB = Site.supervised(directory.resolve("b"));
+  }
+
+  @AfterAll
+  static void stopSupervisors() {
+    siteA.close();
+    siteB.close();
+  }
+
+  private SiteGroup group(Site site, String name, int nodes) throws IOException {
+    return resources.add(new SiteGroup(site, name)).start(Product.REDIS_SERVER, nodes);
+  }
+
+  private void link(SiteGroup group, SiteGroup source) throws IOException {
+    SiteRelay relay = resources.add(new SiteRelay(source, DELAY_MILLIS));
+    group.startProxy(source.asSource(relay.supervisorPorts()));
+  }
+
+  @Test
+  void standbyFollowsThroughFailoversAndOutlivesAnEmptySource(TestReporter reporter)
+      throws Exception {
+    SiteGroup a = group(siteA, "large", 3);
+    SiteGroup b = group(siteB, "large", 3);
+    link(b, a);
+    a.fill(MEGABYTES);
+    a.awaitHealthy();
+    b.awaitHealthy();
+    Operator operator = new Operator(b, a);
+    operator.run("follow --dry-run");
+    ServerProcess proxy = b.proxy().orElseThrow();
+    long before = proxy.residentKib();
+    long start = System.nanoTime();
+
+    operator.run("follow");
+
+    reporter.publishEntry(
+        "full sync",
+        "%d MB in %d ms; the proxy had %d MiB resident before, and at most %d MiB"
+            .formatted(
+                MEGABYTES,
+                (System.nanoTime() - start) / 1_000_000,
+                before >> 10,
+                peakKib(proxy) >> 10));
+    b.assertKeysOnEveryNode(a.keyCount());
+
+    for (SiteGroup failing : List.of(a, b)) {
+      failing.awaitHealthy();
+      start = System.nanoTime();
+      failing.failOver();
+      b.awaitCopyOf(a);
+      reporter.publishEntry(
+          failing == a ? "source's failover" : "standby's failover",
+          "current again after " + (System.nanoTime() - start) / 1_000_000 + " ms");
+      assertThat(b.fullSyncsThroughLink()).isOne();
+      assertThat(b.tryWrite()).startsWith("READONLY");
+    }
+    a.assertKnowsOnlyItself();
+    b.assertKnowsOnlyItself();
+
+    String keys = a.keyCount();
+    a.rebuildEmpty();
+    until("the link refuses", () -> b.status("link-state").equals("diverged"));
+    b.assertKeysOnEveryNode(keys);
+
+    operator.run("promote --yes");
+    b.awaitWritable();
+    b.assertKeysOnEveryNode(keys);
+  }
+
+  private static long peakKib(ServerProcess process) throws IOException {
+    return Files.readAllLines(Path.of("/proc/" + process.pid() + "/status")).stream()
+        .filter(line -> line.startsWith("VmHWM:"))
+        .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
+        .sum();
+  }
+
+  /** Returns the operator of the standby. */
+  private Operator startPair(String name) throws IOException {
+    SiteGroup a = group(siteA, name, 2);
+    SiteGroup b = group(siteB, name, 2);
+    link(a, b);
+    link(b, a);
+    a.fill(5);
+    a.awaitHealthy();
+    b.awaitHealthy();
+    Operator operator = new Operator(b, a);
+    operator.run("follow");
+    return operator;
+  }
+
+  @Test
+  void roundTripsLoseNoWriteAndTheRolesSurviveARestart(TestReporter reporter) throws Exception {
+    Operator operator = startPair("trips");
+    Applications applications = resources.add(new Applications(operator.group()));
+
+    for (int i = 0; i < SWITCHOVERS; i++) {
+      operator.run("switchover --yes");
+      assertThat(operator.source().tryWrite()).startsWith("NOREPLICAS");
+      applications.awaitProgress();
+      operator = operator.reversed();
+      operator.run("follow --discard --yes");
+    }
+
+    reporter.publishEntry(SWITCHOVERS + " switchovers", applications.finish(operator.source()));
+    applications.close();
+    operator.group().awaitCopyOf(operator.source());
+    FullRestart.of(operator.source(), operator.group());
+    operator.group().awaitCopyOf(operator.source());
+    assertThat(operator.group().tryWrite()).startsWith("READONLY");
+  }
+}
