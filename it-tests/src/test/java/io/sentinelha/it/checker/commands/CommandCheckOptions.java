@@ -27,6 +27,9 @@ public final class CommandCheckOptions {
   @Option(names = "--describe", description = "List the schedules without running them.")
   private boolean describes;
 
+  @Option(names = "--standby", description = "Begin each schedule with the standby commands.")
+  private boolean hasStandby;
+
   /** Returns what is wrong with the options or the environment. */
   public Optional<String> usageError() {
     if (count < 1 || parallel < 1) {
@@ -47,7 +50,11 @@ public final class CommandCheckOptions {
   private List<CommandSchedule> schedules() {
     List<Long> all =
         seeds.isEmpty() ? LongStream.range(from, from + count).boxed().toList() : seeds;
-    return all.stream().distinct().map(CommandScheduleGenerator::draw).toList();
+    return all.stream()
+        .distinct()
+        .map(CommandScheduleGenerator::draw)
+        .map(drawn -> hasStandby ? drawn.afterStandbyTrip() : drawn)
+        .toList();
   }
 
   /** Prints a report for each seed and a summary, and returns whether all of them passed. */

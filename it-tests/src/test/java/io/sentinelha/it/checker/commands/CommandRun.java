@@ -87,6 +87,12 @@ final class CommandRun {
         run(command, schedule.accidentAt(i));
       } else if (step instanceof CopyFiles copy) {
         remember(files.copy(copy.source(), master()));
+      } else if (step instanceof ScheduleStep.StandbyTrip trip) {
+        GroupFacts expected = new StandbyCommands(group, shell, reader).run(trip, facts);
+        facts = reader.read();
+        RuleViolation.throwIfAny(
+            trip.toString(), CommandVerdict.differences(expected, facts).stream().toList());
+        needsSavePoint = true;
       } else {
         perform((Activity) step);
       }

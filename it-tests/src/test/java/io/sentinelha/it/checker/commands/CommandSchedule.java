@@ -1,5 +1,6 @@
 package io.sentinelha.it.checker.commands;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -33,6 +34,21 @@ record CommandSchedule(
 
   Optional<AccidentKind> accidentAt(int step) {
     return accident.filter(drawn -> drawn.step() == step).map(Accident::kind);
+  }
+
+  /** The trip comes first, while the passwords are the initial ones. */
+  CommandSchedule afterStandbyTrip() {
+    // A switchover compares the settings with CONFIG.
+    boolean switchesOver =
+        seed % 2 == 0 && shape.peculiarity() != GroupShape.Peculiarity.RENAMED_CONFIG;
+    List<ScheduleStep> all = new ArrayList<>(steps);
+    all.add(0, new ScheduleStep.StandbyTrip(switchesOver));
+    return new CommandSchedule(
+        seed,
+        shape,
+        all,
+        accident.map(drawn -> new Accident(drawn.kind(), drawn.step() + 1)),
+        killsFirst);
   }
 
   String title() {

@@ -22,7 +22,7 @@ final class OperatorShell implements AutoCloseable {
 
   record CommandResult(int status, String output) {}
 
-  private final Path launcher;
+  final Path launcher;
   private final Path directory;
   private final Consumer<String> log;
   private Optional<Process> current = Optional.empty();
