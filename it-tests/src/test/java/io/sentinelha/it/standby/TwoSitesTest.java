@@ -10,6 +10,7 @@ import io.sentinelha.testkit.Soak;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -130,18 +131,27 @@ final class TwoSitesTest {
   @Test
   void roundTripsLoseNoWriteAndTheRolesSurviveARestart(TestReporter reporter) throws Exception {
     Operator operator = startPair("trips");
-    Applications applications = resources.add(new Applications(operator.group()));
+    List<String> jobs = new ArrayList<>();
 
     for (int i = 0; i < SWITCHOVERS; i++) {
-      operator.run("switchover --yes");
-      assertThat(operator.source().tryWrite()).startsWith("NOREPLICAS");
-      applications.awaitProgress();
-      operator = operator.reversed();
-      operator.run("follow --discard --yes");
+      SiteGroup next = operator.group();
+      // As the manual says, the applications use the standby's proxy for a switchover.
+      try (Applications applications = new Applications(next)) {
+        operator.run("switchover --yes");
+        assertThat(operator.source().tryWrite()).startsWith("NOREPLICAS");
+        applications.awaitProgress();
+        operator = operator.reversed();
+        operator.run("follow --discard --yes");
+        reporter.publishEntry("switchover " + (i + 1), applications.finish(next));
+      }
+      next.site.ok(next.master(), "RENAME done done:" + i);
+      jobs.add(next.site.text(next.master(), "LLEN done:" + i));
     }
 
-    reporter.publishEntry(SWITCHOVERS + " switchovers", applications.finish(operator.source()));
-    applications.close();
+    SiteGroup primary = operator.source();
+    for (int i = 0; i < SWITCHOVERS; i++) {
+      assertThat(primary.site.text(primary.master(), "LLEN done:" + i)).isEqualTo(jobs.get(i));
+    }
     operator.group().awaitCopyOf(operator.source());
     FullRestart.of(operator.source(), operator.group());
     operator.group().awaitCopyOf(operator.source());

@@ -34,7 +34,7 @@ record StandbyCommands(CheckedGroup group, OperatorShell shell, FactReader reade
       new GroupReadiness(group).awaitListening(source);
       source.call("SET", "only-at-the-source", "1");
       master.call("SET", "discarded", "1");
-      require("set %s standby-link 127.0.0.1:" + ports.get(2));
+      require("set %s standby-link 127.0.0.1:" + ports.get(2) + " --all");
       require("standby follow %s --discard --yes");
       source.call("SET", "after-the-sync", "1");
       if (trip.switchesOver()) {
