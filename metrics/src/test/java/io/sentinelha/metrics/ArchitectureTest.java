@@ -20,6 +20,7 @@ final class ArchitectureTest {
           "io.sentinelha.core.engine.SupervisorView",
           "io.sentinelha.core.engine.Account",
           "io.sentinelha.core.engine.LinkView",
+          "io.sentinelha.core.engine.StandbyView",
           "io.sentinelha.core.engine.QuorumCheck",
           "io.sentinelha.core.engine.PrimarySettings",
           "io.sentinelha.core.engine.Endpoint",

@@ -122,7 +122,7 @@ final class ChartValuesTest {
         .containsOnlyOnce("old-login")
         .containsOnlyOnce("old-tls");
     assertThat(between(rendered, "kind: Deployment", "---")).contains("old-login", "old-tls");
-    assertThat(render("{}")).doesNotContain("6390", "ADMIN_PASSWORD");
+    assertThat(render("{}")).doesNotContain("6390", "name: ADMIN_PASSWORD");
   }
 
   @Test

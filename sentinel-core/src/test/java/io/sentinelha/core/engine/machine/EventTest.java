@@ -9,6 +9,8 @@ import io.sentinelha.core.engine.HandoverRequest;
 import io.sentinelha.core.engine.LinkId;
 import io.sentinelha.core.engine.ProxyState;
 import io.sentinelha.quorum.Epoch;
+import io.sentinelha.quorum.standby.LinkStatus;
+import io.sentinelha.quorum.standby.RoleRecord;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
@@ -34,6 +36,8 @@ final class EventTest {
           Map.entry(Map.class, Map.of()),
           Map.entry(HandoverRequest.class, new HandoverRequest("unknown", "unknown")),
           Map.entry(LinkId.class, new LinkId(99)),
+          Map.entry(RoleRecord.class, RoleRecord.NONE),
+          Map.entry(LinkStatus.class, LinkStatus.of(Map.of("link-state", "idle")).orElseThrow()),
           Map.entry(ProxyState.Status.class, new ProxyState.Status("unknown", "p:1", "", 1, 2, 3)),
           Map.entry(
               Electorate.class, new Electorate(2, Epoch.ZERO, List.of(), List.of(), 2, false)),
