@@ -29,6 +29,8 @@ final class SourceFeed extends ChannelInboundHandlerAdapter {
 
   private static final int MAX_LINE = 500;
 
+  private static final List<String> INFO = List.of("INFO", "replication");
+
   /** Sentinels ignore a replica with this port. */
   private static final List<String> NO_PORT = List.of("REPLCONF", "listening-port", "-1");
 
@@ -45,6 +47,9 @@ final class SourceFeed extends ChannelInboundHandlerAdapter {
   private @Nullable ReplicationStream stream;
   private boolean isClosed;
 
+  /** The bytes of the reply to INFO that are still to come. */
+  private int unread;
+
   SourceFeed(LinkSession session, StandbyLink link, Channel node, SyncVerdict.Allowed verdict) {
     this.session = session;
     this.link = link;
@@ -58,6 +63,7 @@ final class SourceFeed extends ChannelInboundHandlerAdapter {
     }
     handshake.add(NO_PORT);
     handshake.addAll(capabilities);
+    handshake.add(INFO);
     handshake.add(psync);
     link.resources.resolve(
         HostPort.parse(verdict.server().address()), node.eventLoop(), this::connect);
@@ -109,7 +115,9 @@ final class SourceFeed extends ChannelInboundHandlerAdapter {
   }
 
   private void readReply(char next) {
-    if (next != '\n') {
+    if (unread > 0) {
+      readInfo(next);
+    } else if (next != '\n') {
       if (next != '\r' && line.length() < MAX_LINE) {
         line.append(next);
       }
@@ -122,9 +130,29 @@ final class SourceFeed extends ChannelInboundHandlerAdapter {
     }
   }
 
+  private void readInfo(char next) {
+    if (line.length() < MAX_LINE) {
+      line.append(next); // The role comes first.
+    }
+    if (--unread > 0) {
+      return;
+    }
+    boolean isMaster = line.indexOf("role:master") >= 0;
+    line.setLength(0);
+    if (verdict.admitsRole(isMaster)) {
+      send(handshake.element());
+    } else {
+      fail("it has become a master since the link checked it");
+    }
+  }
+
   private void onReply(List<String> request, String reply) {
     if (handshake.isEmpty()) {
       onPsyncReply(reply);
+      return;
+    }
+    if (request.equals(INFO) && reply.matches("\\$\\d{1,9}")) {
+      unread = Integer.parseInt(reply.substring(1)) + "\r\n".length();
       return;
     }
     if (reply.startsWith("-") && request.equals(NO_PORT)) {
@@ -135,7 +163,7 @@ final class SourceFeed extends ChannelInboundHandlerAdapter {
               + request.get(0)
               + " with "
               + reply.substring(1).split(" ", 2)[0]
-              + ". Check source-user and source-pass, and allow them REPLCONF and PSYNC");
+              + ". Check source-user and source-pass, and allow them INFO, REPLCONF and PSYNC");
       return;
     }
     send(handshake.element());

@@ -12,6 +12,14 @@ public sealed interface SyncVerdict permits SyncVerdict.Allowed, SyncVerdict.Ref
    */
   record Allowed(SourceServer server, Position least) implements SyncVerdict {
 
+    /**
+     * Checks the role on the sync's own connection. A replica that has been promoted since its INFO
+     * may have a guard, which the link would satisfy.
+     */
+    public boolean admitsRole(boolean isMaster) {
+      return !isMaster || server.isMaster();
+    }
+
     /** Checks the reply to PSYNC, because the server may have been emptied since its INFO. */
     public boolean admitsSnapshot(Position snapshot) {
       return snapshot.history().equals(least.history()) && snapshot.offset() >= least.offset();

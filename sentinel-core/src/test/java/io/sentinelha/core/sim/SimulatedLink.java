@@ -149,10 +149,20 @@ final class SimulatedLink extends SimulatedHost {
             .filter(s -> s.name.equals(allowed.server().address()))
             .findFirst()
             .orElseThrow();
-    world.observers().forEach(observer -> observer.linked(server));
+
     world.journal.note(this, "connects " + node + " to " + server);
     sessions.put(node, new Session(server, allowed));
     return Optional.of(server);
+  }
+
+  /** The server answers the INFO that precedes PSYNC. */
+  boolean admitsRole(SimulatedDataServer node, SimulatedDataServer server) {
+    Session session = sessions.get(node);
+    if (session == null || !session.verdict.admitsRole(server.isMaster())) {
+      return false;
+    }
+    world.observers().forEach(observer -> observer.linked(server));
+    return true;
   }
 
   /** The server answers with FULLRESYNC. */

@@ -403,7 +403,9 @@ final class SimulatedReplication {
     if (!present || isCutFrom(replica)) {
       return;
     }
-    if ((!me.isMaster() && state != State.UP) || its.refuses(me)) {
+    if ((!me.isMaster() && state != State.UP)
+        || its.refuses(me)
+        || its.link().filter(proxy -> !proxy.admitsRole(replica, me)).isPresent()) {
       world().scheduler.in(world().network.latency(), () -> its.closedByMaster(number));
       return;
     }

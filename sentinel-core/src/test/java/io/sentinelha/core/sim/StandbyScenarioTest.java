@@ -88,6 +88,24 @@ final class StandbyScenarioTest {
   }
 
   @Test
+  void theLinkDoesNotReturnToAReplicaThatHasBecomeAGuardedMaster() {
+    for (int phase = 0; phase < 1_000; phase += 250) {
+      TwoSites guarded = new TwoSites(new SimulationRun(1), true).start();
+      guarded.world.run(6_000 + phase);
+      SimulatedDataServer former = guarded.source.master();
+
+      guarded
+          .source
+          .supervisors
+          .get(0)
+          .ask(id -> new Event.ForceFailover(id, guarded.source.name), reply -> {});
+      guarded.await("the failover", () -> guarded.source.master() != former && guarded.isCurrent());
+
+      assertThat(guarded.link.sessions.values()).noneMatch(session -> session.server().isMaster());
+    }
+  }
+
+  @Test
   void aStoppedSourceStaysStoppedInAFailover() {
     TwoSites guarded = new TwoSites(new SimulationRun(1), true).start();
     guarded.stopSource();

@@ -120,6 +120,12 @@ final class PrincipleMutationTest {
             "kept >= data.latest().orElseThrow().offset()",
             "theStandbyFollowsAFailoverThatLosesTheLastWrites"),
         ofLink(
+            "the role is not checked",
+            "SyncVerdict",
+            "!isMaster || server.isMaster()",
+            "true",
+            "theLinkDoesNotReturnToAReplicaThatHasBecomeAGuardedMaster"),
+        ofLink(
             "the snapshot is not checked",
             "SyncVerdict",
             "return snapshot.history().equals(least.history()) && snapshot.offset() >= least.offset();",
