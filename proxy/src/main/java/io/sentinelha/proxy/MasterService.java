@@ -132,7 +132,7 @@ final class MasterService {
     long now = resources.nowMillis();
     List.copyOf(watchers.values()).forEach(watcher -> watcher.tick(now));
     List.copyOf(probes.values()).forEach(probe -> probe.tick(now));
-    link.ifPresent(open -> open.tick(now, isStandby()));
+    link.ifPresent(open -> open.tick(now, isStandby(), router.roleEpoch()));
     update(unused -> link.flatMap(StandbyLink::sourceMaster).ifPresent(router::onSourceMaster));
   }
 

@@ -37,6 +37,7 @@ final class SourceWatcher {
   private final Map<HostPort, SourceConnection> servers = new HashMap<>();
   private Optional<HostPort> master;
   private List<HostPort> replicas = List.of();
+  private long roleEpoch = -1;
 
   SourceWatcher(ProxyResources resources, SourceSection section) {
     this.resources = resources;
@@ -58,7 +59,9 @@ final class SourceWatcher {
     return new SourceSurvey(master, List.of(), facts("it has not answered yet"), 0);
   }
 
-  CompletableFuture<SourceSurvey> survey() {
+  /** One survey runs at a time. */
+  CompletableFuture<SourceSurvey> survey(long inEpoch) {
+    roleEpoch = inEpoch;
     long began = resources.nowMillis();
     return all(sentinels.values().stream().map(this::askSentinel).toList())
         .thenCompose(this::askMaster)
@@ -186,7 +189,8 @@ final class SourceWatcher {
         -1,
         "",
         false,
-        false);
+        false,
+        roleEpoch);
   }
 
   private SourceFacts facts(Master found, List<SourceServer> all) {
@@ -202,7 +206,8 @@ final class SourceWatcher {
         info.keys(),
         info.modules(),
         found.isStopped,
-        !info.isMaster());
+        !info.isMaster(),
+        roleEpoch);
   }
 
   private static String problemOf(SourceInfo master, List<SourceServer> all) {

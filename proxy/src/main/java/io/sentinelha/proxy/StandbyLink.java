@@ -81,12 +81,12 @@ final class StandbyLink {
     return survey.master();
   }
 
-  void tick(long now, boolean isStandby) {
+  void tick(long now, boolean isStandby, long roleEpoch) {
     watcher.tick();
     if (!isSurveying && now - surveyedAt >= (isStandby ? SURVEY_MILLIS : IDLE_SURVEY_MILLIS)) {
       isSurveying = true;
       watcher
-          .survey()
+          .survey(roleEpoch)
           .whenComplete((found, failure) -> onSurvey(Optional.ofNullable(found), failure));
     }
     if (!sessions.isEmpty() && permit.get().isEmpty()) {

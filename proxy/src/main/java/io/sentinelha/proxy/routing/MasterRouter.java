@@ -145,6 +145,11 @@ public final class MasterRouter {
     return roles.isStandby();
   }
 
+  /** The epoch in which the group got its role. */
+  public long roleEpoch() {
+    return roles.since();
+  }
+
   /** Whether the clients may yet have to move, although the epoch of the change is known. */
   public boolean isRoleChanging() {
     return roles.isChanging();

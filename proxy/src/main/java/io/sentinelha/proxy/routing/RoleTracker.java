@@ -36,6 +36,10 @@ final class RoleTracker {
     return reports.values().stream().anyMatch(r -> r.report.role().proposed().compareTo(role) > 0);
   }
 
+  long since() {
+    return role.since();
+  }
+
   boolean isStandby() {
     return role.isStandby();
   }

@@ -15,6 +15,7 @@ import java.util.Map;
  * @param modules their names, separated by commas
  * @param isStopped a switchover has stopped its writes
  * @param isReplica its master is a replica, as the head of a standby is
+ * @param roleEpoch that of the own group's role, as the proxy knew it when the survey began
  */
 public record SourceFacts(
     String sentinels,
@@ -27,7 +28,8 @@ public record SourceFacts(
     long keys,
     String modules,
     boolean isStopped,
-    boolean isReplica) {
+    boolean isReplica,
+    long roleEpoch) {
 
   Map<String, String> fields() {
     Map<String, String> fields = new LinkedHashMap<>();
@@ -42,6 +44,7 @@ public record SourceFacts(
     fields.put("source-modules", modules);
     fields.put("source-stopped", isStopped ? "1" : "0");
     fields.put("source-replica", isReplica ? "1" : "0");
+    fields.put("source-surveyed-in-epoch", Long.toString(roleEpoch));
     return fields;
   }
 
@@ -57,7 +60,8 @@ public record SourceFacts(
         number(fields, "source-keys"),
         fields.getOrDefault("source-modules", ""),
         number(fields, "source-stopped") == 1,
-        number(fields, "source-replica") == 1);
+        number(fields, "source-replica") == 1,
+        number(fields, "source-surveyed-in-epoch"));
   }
 
   static long number(Map<String, String> fields, String name) {

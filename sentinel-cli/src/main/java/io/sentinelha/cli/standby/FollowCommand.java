@@ -69,12 +69,13 @@ final class FollowCommand extends ClientCommand {
     List<SupervisorClient> supervisors = group.all();
     requireSettings(group, supervisors);
     RoleStatus status = group.settled();
-    Optional<SourceFacts> seen = status.link().map(LinkStatus::source);
+    Optional<SourceFacts> seen = group.surveyedSince(status).link().map(LinkStatus::source);
     // Waiting would erase this primary as soon as someone promoted its standby, as for a drill.
     if (status.role() == Kind.PRIMARY && seen.filter(SourceFacts::isReplica).isPresent()) {
       throw new CommandFailedException("nothing was changed: " + seen.get().problem());
     }
-    SourceFacts source = group.link().source();
+    SourceFacts source =
+        seen.filter(facts -> facts.problem().isEmpty()).orElseGet(() -> group.link().source());
     boolean changesRole = discards || !status.role().isStandby();
     Optional<String> loss = changesRole ? check(group, status, source) : Optional.empty();
     if (dryRun) {

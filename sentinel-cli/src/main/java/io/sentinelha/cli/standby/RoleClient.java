@@ -68,6 +68,18 @@ record RoleClient(SupervisorClient supervisor, String name, Progress progress) {
     }
   }
 
+  /**
+   * Waits for a survey of the source that began in the group's present role. An earlier one may not
+   * show the stop that preceded a switchover.
+   */
+  RoleStatus surveyedSince(RoleStatus role) {
+    return await(
+        status ->
+            status.link().filter(link -> link.source().roleEpoch() < role.epoch()).isPresent()
+                ? "the link has not surveyed the source since the last change of the role"
+                : "");
+  }
+
   /** What a proxy reports about the source, once it has surveyed it. */
   LinkStatus link() {
     return await(

@@ -15,7 +15,7 @@ final class FollowChecksTest {
   private static List<String> obstacles(String lines, String runId, String server, String modules) {
     return FollowChecks.obstacles(
         "redis_version:7.0.15\r\nrun_id:own\r\n" + lines + "\r\n",
-        new SourceFacts("", "", "old:1", "", runId, server, 2_000, 10, modules, false, false));
+        new SourceFacts("", "", "old:1", "", runId, server, 2_000, 10, modules, false, false, 0));
   }
 
   @ParameterizedTest
@@ -28,8 +28,9 @@ final class FollowChecksTest {
 
   @Test
   void anEmptySourceOrABusyGroupSuggestsTheWrongProfile() {
-    SourceFacts empty = new SourceFacts("", "", "old:1", "", "a", REDIS, 0, 0, "", false, false);
-    SourceFacts filled = new SourceFacts("", "", "old:1", "", "a", REDIS, 9, 1, "", false, false);
+    SourceFacts empty = new SourceFacts("", "", "old:1", "", "a", REDIS, 0, 0, "", false, false, 0);
+    SourceFacts filled =
+        new SourceFacts("", "", "old:1", "", "a", REDIS, 9, 1, "", false, false, 0);
 
     assertThat(FollowChecks.signOfTheWrongGroup(empty, false)).isPresent();
     assertThat(FollowChecks.signOfTheWrongGroup(filled, true)).isPresent();
