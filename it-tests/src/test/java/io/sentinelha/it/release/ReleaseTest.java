@@ -25,7 +25,10 @@ final class ReleaseTest {
 
   private static final String IMAGE = "sentinel-ha-test/release:" + ProcessHandle.current().pid();
   private static final String WORKED = "writes were acknowledged";
-  private static final Pattern NETTY_JAR = Pattern.compile("/io/netty/[^/]+/([^/]+)/");
+
+  /** The binding to BoringSSL has version numbers of its own. */
+  private static final Pattern NETTY_JAR =
+      Pattern.compile("/io/netty/(?!netty-tcnative)[^/]+/([^/]+)/");
 
   @TempDir private static Path directory;
   private static Path clone;
