@@ -109,6 +109,20 @@ final class SimulatedSite {
         .anyMatch(role -> role.since() > epoch && role.isStandby() == kind.isStandby());
   }
 
+  /** What {@code status} asks of an operator after a master has started without its data. */
+  void attachLeftAlone() {
+    SimulatedDataServer master = master();
+    for (SimulatedDataServer server : servers()) {
+      if (server != master
+          && server.isMaster()
+          && supervisors.stream()
+              .allMatch(
+                  s -> s.isRunning() && s.master(name).leftAlone().containsKey(server.address))) {
+        server.replicaOf(Optional.of(master.address));
+      }
+    }
+  }
+
   /** Whether all supervisors name one master, and the other servers replicate from it. */
   boolean isHealthy() {
     SimulatedDataServer master = master();

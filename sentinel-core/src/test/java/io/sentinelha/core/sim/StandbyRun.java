@@ -88,7 +88,12 @@ public final class StandbyRun {
     boolean isExcused = mayDiverge;
     sites.await(
         "the end of the incidents",
-        () -> sites.isCurrent() || (isExcused && sites.source.isHealthy() && sites.isDiverged()));
+        () -> {
+          if (isExcused) {
+            sites.source.attachLeftAlone();
+          }
+          return sites.isCurrent() || (isExcused && sites.source.isHealthy() && sites.isDiverged());
+        });
     if (!sites.isCurrent()) {
       sites.follow();
     }
