@@ -120,11 +120,12 @@ final class SourceWatcher {
         .thenCompose(
             info ->
                 info.filter(SourceInfo::hasGuard).isPresent()
-                    ? isStopped(address).thenApply(is -> info.map(i -> new Master(i, is)))
+                    ? isStopped(address).thenApply(is -> is.map(it -> new Master(info.get(), it)))
                     : CompletableFuture.completedFuture(info.map(i -> new Master(i, false))));
   }
 
-  private CompletableFuture<Boolean> isStopped(HostPort address) {
+  /** Empty without an answer: a stopped source must not pass for one that takes writes. */
+  private CompletableFuture<Optional<Boolean>> isStopped(HostPort address) {
     String setting = "min-replicas-to-write";
     return server(address)
         .ask("CONFIG", "GET", setting)
@@ -132,9 +133,9 @@ final class SourceWatcher {
             reply ->
                 reply
                     .map(pairs -> RespClient.toMap(pairs).getOrDefault(setting, ""))
-                    .filter(value -> value.matches("\\d{1,9}"))
-                    .filter(value -> new WriteStop(Integer.parseInt(value), 1).isStopped())
-                    .isPresent());
+                    .map(
+                        value ->
+                            value.matches("\\d{1,10}") && WriteStop.isMark(Long.parseLong(value))));
   }
 
   /** A lone server's replicas are those that it has listed last. */
