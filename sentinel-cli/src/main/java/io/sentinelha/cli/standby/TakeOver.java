@@ -32,6 +32,7 @@ record TakeOver(RoleClient group, Nodes own, Source source) {
       group.pause(poll, "the proxies have not finished their clients' requests");
     }
     source.stop();
+    group.hold(HOLD); // Each step at a distant source can use up most of a hold.
     // Before the promotion, because a command that is run again after it no longer changes the
     // source.
     source.save().forEach(unsaved);
@@ -39,7 +40,7 @@ record TakeOver(RoleClient group, Nodes own, Source source) {
     if (!source.isStopped()) {
       throw new CommandFailedException("the source has failed over, or takes writes again");
     }
-    group.hold(HOLD); // A distant source may have used up most of the first one.
+    group.hold(HOLD);
     return group.tryChange(from, Kind.PRIMARY).role() == Kind.PRIMARY;
   }
 
@@ -67,6 +68,7 @@ record TakeOver(RoleClient group, Nodes own, Source source) {
     if (!status.role().isStandby() || !group.change(status, status.role()).role().isStandby()) {
       return false;
     }
+    group.hold(HOLD); // The election has ended the hold, and the source still refuses writes.
     source.resume();
     group.hold(Duration.ZERO);
     return true;
