@@ -42,7 +42,7 @@ spec:
 {{- end }}
 {{- /* "kubectl apply" would run the hook at once. */}}
 {{- if dig "leaveHook" (include "ha.seesCluster" .) $external }}
-{{- $command := list "sentinel" "remove" (include "ha.master" .) "--if-exists" "--node" $first "--yes" }}
+{{- $command := list "sentinel" "remove" (include "ha.master" .) "--if-exists" "--force" "--node" $first "--yes" }}
 ---
 apiVersion: batch/v1
 kind: Job

@@ -3,6 +3,7 @@ package io.sentinelha.it.standby;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.cli.client.CommandFailedException;
+import io.sentinelha.cli.control.RemoveCommands;
 import io.sentinelha.cli.standby.StandbyCommand;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -27,10 +28,14 @@ record Operator(SiteGroup group, SiteGroup source) {
   }
 
   Result attempt(String line) throws IOException {
+    return execute(new StandbyCommand(), line);
+  }
+
+  private Result execute(Object subject, String line) throws IOException {
     StringWriter output = new StringWriter();
     PrintWriter writer = new PrintWriter(output, true);
     int status =
-        new CommandLine(new StandbyCommand())
+        new CommandLine(subject)
             .setOut(writer)
             .setErr(writer)
             .setExecutionExceptionHandler(
@@ -51,6 +56,19 @@ record Operator(SiteGroup group, SiteGroup source) {
     Result result = attempt(line);
     assertThat(result.status).as("%s: %s", line, result.output).isZero();
     return result.output;
+  }
+
+  /** Requires a refusal, and returns the output. */
+  String refused(String line) throws IOException {
+    Result result = attempt(line);
+    assertThat(result.status).as("%s: %s", line, result.output).isOne();
+    return result.output;
+  }
+
+  /** Runs {@code sentinel remove}, and requires success. */
+  void remove(String options) throws IOException {
+    Result result = execute(new RemoveCommands.Master(), options);
+    assertThat(result.status).as(result.output).isZero();
   }
 
   Operator reversed() {

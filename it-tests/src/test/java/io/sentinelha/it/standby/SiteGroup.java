@@ -308,7 +308,7 @@ final class SiteGroup implements AutoCloseable {
   private void unmonitor() throws IOException {
     for (ServerProcess supervisor : site.supervisors) {
       if (supervisor.isAlive()) {
-        site.call(supervisor, "SENTINEL REMOVE " + name);
+        site.call(supervisor, "SENTINEL REMOVE " + name + (site.hasSupervisors() ? " FORCE" : ""));
       }
     }
   }

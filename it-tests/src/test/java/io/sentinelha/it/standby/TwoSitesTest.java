@@ -128,9 +128,28 @@ final class TwoSitesTest {
     return operator;
   }
 
+  /** Each of these would erase the primary, or let both sites write. */
+  private static void assertMistakesAreRefused(Operator atStandby) throws IOException {
+    Operator atPrimary = atStandby.reversed();
+    SiteGroup standby = atStandby.group();
+    until(
+        "the primary's link has seen the standby",
+        () -> atPrimary.group().status("source-problem").contains("the head of a standby"));
+
+    assertThat(atPrimary.refused("follow --discard --force --yes")).contains("which site");
+    assertThat(atPrimary.refused("switchover --yes")).contains("is a primary, and not a standby");
+    for (ServerProcess supervisor : standby.site.supervisors) {
+      assertThat(standby.site.text(supervisor, "SENTINEL REMOVE " + standby.name))
+          .startsWith("STANDBY");
+    }
+
+    standby.awaitCopyOf(atStandby.source());
+  }
+
   @Test
   void roundTripsLoseNoWriteAndTheRolesSurviveARestart(TestReporter reporter) throws Exception {
     Operator operator = startPair("trips");
+    assertMistakesAreRefused(operator);
     List<String> jobs = new ArrayList<>();
 
     for (int i = 0; i < SWITCHOVERS; i++) {
@@ -156,5 +175,12 @@ final class TwoSitesTest {
     FullRestart.of(operator.source(), operator.group());
     operator.group().awaitCopyOf(operator.source());
     assertThat(operator.group().tryWrite()).startsWith("READONLY");
+
+    SiteGroup standby = operator.group();
+    operator.remove("--all --force --yes");
+    for (ServerProcess supervisor : standby.site.supervisors) {
+      assertThat(standby.site.text(supervisor, "SENTINEL MASTER " + standby.name))
+          .contains("No such master");
+    }
   }
 }

@@ -28,6 +28,11 @@ public record RoleRecord(long ballot, GroupRole proposed, GroupRole chosen) {
     return chosen.isStandby() && proposed.isStandby();
   }
 
+  /** Whether the group is a standby, or is about to become one. */
+  public boolean mayBeStandby() {
+    return chosen.isStandby() || proposed.isStandby();
+  }
+
   public RoleRecord merge(RoleRecord other) {
     GroupRole latest =
         ballot == other.ballot

@@ -5,6 +5,8 @@ import io.sentinelha.cli.client.CommandFailedException;
 import io.sentinelha.cli.client.Consent;
 import io.sentinelha.cli.client.MasterName;
 import io.sentinelha.cli.client.SupervisorClient;
+import io.sentinelha.cli.client.SupervisorConnection;
+import io.sentinelha.cli.client.SupervisorReply;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.TextValidator;
 import java.time.Duration;
@@ -52,6 +54,9 @@ public final class RemoveCommands {
 
     @Option(names = "--yes", description = "Do not ask for confirmation.")
     private boolean yes;
+
+    @Option(names = "--force", description = "Remove a standby too, and so forget its role.")
+    private boolean isForced;
 
     @Option(names = "--if-exists", description = "Succeed if there is no such master.")
     private boolean ifExists;
@@ -108,13 +113,20 @@ public final class RemoveCommands {
       }
     }
 
-    private static String remove(
-        SupervisorClient supervisor, String name, Optional<Endpoint> member) {
+    private String remove(SupervisorClient supervisor, String name, Optional<Endpoint> member) {
       try {
         if (member.isPresent()) {
           requireGroup(supervisor, name, member);
         }
-        return supervisor.request(TIMEOUT, List.of("REMOVE", name)).text();
+        try (SupervisorConnection session = supervisor.open(TIMEOUT)) {
+          SupervisorReply reply = session.send(List.of("SENTINEL", "REMOVE", name));
+          // Not at once, because older supervisors and Redis Sentinel reject the argument.
+          if (isForced && reply.isError("STANDBY")) {
+            return session.request(List.of("REMOVE", name, "FORCE")).text();
+          }
+          session.requireSuccess(reply);
+          return reply.text();
+        }
       } catch (CommandFailedException e) {
         if (e.status() != CommandFailedException.NO_SUCH_MASTER) {
           throw e;

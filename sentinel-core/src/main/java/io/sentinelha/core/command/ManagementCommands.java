@@ -8,6 +8,7 @@ import io.sentinelha.core.engine.HelloMessage;
 import io.sentinelha.core.engine.HostName;
 import io.sentinelha.core.engine.Removal;
 import io.sentinelha.core.engine.SupervisorView;
+import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.core.engine.TextValidator;
 import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.engine.failover.FailoverPauses;
@@ -129,8 +130,19 @@ record ManagementCommands(Supplier<SupervisorView> view, EngineGateway engine, P
         });
   }
 
+  /** The role goes with the group. Monitored again, a standby would count as a primary. */
   void remove(CommandCall call) {
-    String name = call.args().text(2);
+    Args request = call.args();
+    String name = request.text(2);
+    boolean isForced = request.count() == 4 && request.is(3, "force");
+    if (request.count() > 3 && !isForced) {
+      throw CommandError.of("ERR wrong number of arguments for 'sentinel|remove' command");
+    }
+    PrimaryView master = view.get().primaries().get(name);
+    if (!isForced && master != null && master.standby().record().mayBeStandby()) {
+      throw CommandError.of(
+          "STANDBY This group is a standby. If it is monitored again without standby-link, a failover lets it take writes beside its source. To delete it for good, use 'sentinel remove --force', or add FORCE");
+    }
     submit(call, id -> new Event.Remove(id, name));
   }
 

@@ -50,7 +50,7 @@ final class SentinelHelp {
           "    Resume automatic failover.",
           "MONITOR <name> <ip> <port> <quorum>",
           "    Start monitoring a master.",
-          "REMOVE <name>",
+          "REMOVE <name> [FORCE]",
           "    Stop monitoring a master and forget it.",
           "REMOVE-REPLICA <name> <host:port>",
           "    Forget a replica on all supervisors, until it connects to the master again.",
