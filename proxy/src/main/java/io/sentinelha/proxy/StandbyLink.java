@@ -9,8 +9,10 @@ import io.sentinelha.quorum.standby.SyncRule;
 import io.sentinelha.quorum.standby.SyncVerdict;
 import io.sentinelha.quorum.view.Position;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -58,6 +60,8 @@ final class StandbyLink {
 
   /** The offsets of the source's master that the head has yet to acknowledge. */
   private final Deque<Sample> unacknowledged = new ArrayDeque<>();
+
+  private final List<Runnable> awaitingSurvey = new ArrayList<>();
 
   private SourceSurvey survey;
   private Optional<Refusal> refusal = Optional.empty();
@@ -113,6 +117,9 @@ final class StandbyLink {
           .ifPresent(address -> session.fail(address + " is no longer the right server"));
     }
     measureLag();
+    List<Runnable> requests = List.copyOf(awaitingSurvey);
+    awaitingSurvey.clear();
+    requests.forEach(Runnable::run);
   }
 
   private void measureLag() {
@@ -144,14 +151,21 @@ final class StandbyLink {
 
   /** A node whose login is valid has sent PSYNC. */
   void request(LinkSession session, Optional<Position> position) {
+    decide(session, position, resources.nowMillis());
+  }
+
+  private void decide(LinkSession session, Optional<Position> position, long askedAt) {
     Optional<LinkPermit> consent = permit.get();
     if (consent.isEmpty()) {
       refuse(session, State.WAITING, CLOSED);
       return;
     }
-    SyncVerdict verdict = new SyncRule(consent.get(), position, survey.servers()).decide();
+    SyncVerdict verdict =
+        new SyncRule(consent.get(), position, survey.servers(), survey.at() > askedAt).decide();
     if (verdict instanceof SyncVerdict.Allowed allowed) {
       session.connect(allowed);
+    } else if (verdict == SyncVerdict.Refused.OLD_SURVEY) {
+      awaitingSurvey.add(() -> decide(session, position, askedAt));
     } else if (verdict instanceof SyncVerdict.Refused refused && refused.isDiverged()) {
       refuse(session, State.DIVERGED, refused.text());
     } else if (verdict instanceof SyncVerdict.Refused refused) {

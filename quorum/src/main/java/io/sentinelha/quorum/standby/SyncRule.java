@@ -14,8 +14,10 @@ import java.util.stream.Stream;
  *
  * @param head the position in the head's PSYNC; empty if it has none
  * @param servers the servers of the source that answer. The master was asked first
+ * @param isSurveyNewer whether they were asked after the PSYNC arrived
  */
-public record SyncRule(LinkPermit permit, Optional<Position> head, List<SourceServer> servers) {
+public record SyncRule(
+    LinkPermit permit, Optional<Position> head, List<SourceServer> servers, boolean isSurveyNewer) {
 
   public SyncVerdict decide() {
     Optional<SourceServer> master = master(servers);
@@ -93,6 +95,10 @@ public record SyncRule(LinkPermit permit, Optional<Position> head, List<SourceSe
     long kept = sharedOffset(data, source);
     if (kept < 0) {
       return Refused.UNRELATED;
+    }
+    // From here on, the master's offset stands for what the head has. An earlier one may be less.
+    if (!isSurveyNewer) {
+      return Refused.OLD_SURVEY;
     }
     if (source.id().equals(latest.history())) {
       return once(server, Math.max(latest.offset(), source.offset()));

@@ -32,6 +32,7 @@ public sealed interface SyncVerdict permits SyncVerdict.Allowed, SyncVerdict.Ref
     NO_MASTER(false, "the source's master does not answer, or is a replica"),
     BEHIND(false, "the source's servers have not caught up with the standby"),
     UNSEEN(false, "the supervisors have not seen the head's last writes yet"),
+    OLD_SURVEY(false, "the link has not surveyed the source since the head asked"),
     UNKNOWN(true, "neither the head nor the supervisors know where the standby's data came from"),
     UNRELATED(true, "the source has none of the standby's replication IDs"),
     OLDER(true, "the source has lost writes that the standby has, and no failover explains that");

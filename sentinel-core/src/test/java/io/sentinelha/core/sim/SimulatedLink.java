@@ -31,6 +31,8 @@ final class SimulatedLink extends SimulatedHost {
 
   private record Received(RoleReport report, long at) {}
 
+  private record Request(Optional<Position> position, long at) {}
+
   /** A node of the standby that replicates through the link. */
   record Session(SimulatedDataServer server, SyncVerdict.Allowed verdict) {}
 
@@ -42,6 +44,10 @@ final class SimulatedLink extends SimulatedHost {
   private final Map<SimulatedSupervisor, Received> reports = new LinkedHashMap<>();
   private Optional<PrimaryView> sourceView = Optional.empty();
   private List<SourceServer> survey = List.of();
+  private long surveyBeganAt;
+
+  /** The proxy keeps a request until its next survey. Here the node repeats it instead. */
+  private final Map<SimulatedDataServer, Request> awaitingSurvey = new LinkedHashMap<>();
 
   SimulatedLink(SimulatedSite own, SimulatedSite source, Endpoint address) {
     super(own.world, "link-" + own.name, address);
@@ -79,6 +85,7 @@ final class SimulatedLink extends SimulatedHost {
             .max(Comparator.comparing(PrimaryView::configEpoch))
             .or(() -> sourceView);
     Optional<SimulatedDataServer> named = sourceView.flatMap(view -> world.server(view.address()));
+    long began = world.scheduler.now();
     List<SourceServer> found = new ArrayList<>();
     named.filter(s -> reaches(s) && s.isMaster()).ifPresent(s -> found.add(describe(s)));
     world.scheduler.in(
@@ -88,6 +95,7 @@ final class SimulatedLink extends SimulatedHost {
               .filter(s -> !named.equals(Optional.of(s)) && reaches(s) && !s.isMaster())
               .forEach(s -> found.add(describe(s)));
           survey = found;
+          surveyBeganAt = began;
           leaveUnfitServers();
         });
   }
@@ -138,7 +146,16 @@ final class SimulatedLink extends SimulatedHost {
         node.isFlushed()
             ? Optional.empty()
             : Optional.of(new Position(node.data().stream(), node.data().offset()));
-    SyncVerdict verdict = new SyncRule(permit.get(), position, survey).decide();
+    Request request =
+        Optional.ofNullable(awaitingSurvey.remove(node))
+            .filter(earlier -> earlier.position.equals(position))
+            .orElse(new Request(position, world.scheduler.now()));
+    SyncVerdict verdict =
+        new SyncRule(permit.get(), position, survey, surveyBeganAt > request.at).decide();
+    if (verdict == SyncVerdict.Refused.OLD_SURVEY) {
+      awaitingSurvey.put(node, request);
+      return Optional.empty();
+    }
     lastVerdict = Optional.of(verdict);
     if (!(verdict instanceof SyncVerdict.Allowed allowed)) {
       world.journal.note(this, "refuses " + node + ": " + verdict);
@@ -184,6 +201,7 @@ final class SimulatedLink extends SimulatedHost {
   protected void died() {
     List.copyOf(sessions.keySet()).forEach(this::close);
     reports.clear();
+    awaitingSurvey.clear();
     sourceView = Optional.empty();
     survey = List.of();
   }

@@ -66,6 +66,35 @@ final class StandbyScenarioTest {
     }
   }
 
+  /** Under its new replication ID, the head's offset says nothing about the source's history. */
+  @Test
+  void aHeadThatWasPromotedByHandGetsNoOlderCopyFromALaggingReplica() {
+    for (int phase = 0; phase < 1_000; phase += 500) {
+      TwoSites run = new TwoSites(new SimulationRun(1), false).start();
+      SimulatedDataServer master = run.source.master();
+      SimulatedDataServer head = run.standby.master();
+      List<SimulatedDataServer> replicas =
+          run.source.servers().stream().filter(server -> server != master).toList();
+      replicas.forEach(SimulatedHost::kill);
+      run.world.run(4_000); // The link moves to the master.
+      replicas.forEach(replica -> replica.restart(StartupData.DATA));
+      run.await("the replicas", run::isCurrent);
+      run.world.run(2_000 + phase);
+
+      replicas.forEach(replica -> run.world.network.cut(replica, master));
+      run.world.run(200);
+      int write = run.accepted.length() - 1;
+      run.world.run(20);
+      assertThat(head.data().contains(write)).isTrue();
+      head.promoteByHand();
+      run.world.run(3_000);
+
+      assertThat(head.data().contains(write)).isTrue();
+      run.world.network.heal();
+      run.await("the sync", run::isCurrent);
+    }
+  }
+
   @Test
   void theStandbyFollowsAFailoverThatLosesTheLastWrites() {
     world.run(3_000);

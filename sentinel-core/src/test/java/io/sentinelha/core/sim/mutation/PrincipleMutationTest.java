@@ -120,6 +120,12 @@ final class PrincipleMutationTest {
             "kept >= data.latest().orElseThrow().offset()",
             "theStandbyFollowsAFailoverThatLosesTheLastWrites"),
         ofLink(
+            "an old survey suffices",
+            "SyncRule",
+            "if (!isSurveyNewer) {",
+            "if (servers.isEmpty()) {",
+            "aHeadThatWasPromotedByHandGetsNoOlderCopyFromALaggingReplica"),
+        ofLink(
             "the role is not checked",
             "SyncVerdict",
             "!isMaster || server.isMaster()",
