@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sentinelha.core.acl.StandardUser;
 import io.sentinelha.proxy.ProxyConfig;
 import io.sentinelha.testkit.NeedsLinux;
+import io.sentinelha.testkit.TestResources;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -138,34 +139,19 @@ final class InitTest {
         .matches("user default on #\\w{64} \\Q~* &* +@all -@admin +role");
   }
 
+  /** The keys and passwords in this directory were made for this test. */
   @Test
-  void aDirectoryOfFormat1GivesANewMachineOnlyTheUsersOfItsGroup() throws Exception {
-    Path secrets = Files.createDirectories(group.resolve("secrets"));
-    for (String name :
-        "admin app replication supervisor peer node proxy admin-token view-token".split(" ", -1)) {
-      Files.writeString(secrets.resolve(name), "old-" + name + "\n");
-    }
-    // As release 1.2.0 wrote it.
-    Files.writeString(
-        group.resolve("group.properties"),
-        """
-        # "sentinel init" reads this file when it adds a machine.
-        format=1
-        id=5f0c1a7e
-        name=mymaster
-        server=redis
-        write-safety=guarded
-        tls=false
-        proxy=true
-        metrics-bind=127.0.0.1
-        quorum=2
-        hosts=a.test,b.test,c.test
-        """);
+  void aReleasedDirectoryGetsAMachineWithItsAuthorityAndSecrets() throws Exception {
+    Path released = TestResources.copy("released/init-1.2.0", group);
 
     succeed("--hosts d.test --master-host b.test");
 
+    assertThat(group.resolve("ca.crt")).hasSameTextualContentAs(released.resolve("ca.crt"));
+    certificate("d.test/node.crt").verify(certificate("a.test/ca.crt").getPublicKey());
     assertThat(read("d.test/redis.conf"))
-        .contains("masterauth old-replication", "user default off ~* &* +@all")
+        .contains(
+            "masterauth " + Files.readString(released.resolve("secrets/replication")),
+            "user default off ~* &* +@all")
         .doesNotContain("user monitor");
     assertThat(read("group.properties")).contains("format=2", "hosts=a.test,b.test,c.test,d.test");
   }

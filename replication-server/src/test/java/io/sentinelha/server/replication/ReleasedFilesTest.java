@@ -3,10 +3,10 @@ package io.sentinelha.server.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.testkit.FreePorts;
+import io.sentinelha.testkit.TestResources;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -103,13 +103,20 @@ final class ReleasedFilesTest {
     }
   }
 
-  /** A lossless group of release 1.0.0 was killed, one replica before the write of "late". */
+  /** A lossless group was killed, one replica before the write of "late". */
   @ParameterizedTest
-  @ValueSource(strings = {"master", "replica"})
-  void aReleasedGroupElectsAServerWithEveryWrite(String survivor) throws Exception {
+  @CsvSource({
+    "1.0.0, master",
+    "1.0.0, replica",
+    "1.1.0, master",
+    "1.1.0, replica",
+    "1.2.0, master",
+    "1.2.0, replica"
+  })
+  void aReleasedGroupElectsAServerWithEveryWrite(String release, String survivor) throws Exception {
     try (ManagedGroup group = new ManagedGroup(folder)) {
-      ReplicationTestNode stale = startReleasedMember(group, "stale");
-      ReplicationTestNode current = startReleasedMember(group, survivor);
+      ReplicationTestNode stale = startReleasedMember(group, release, "stale");
+      ReplicationTestNode current = startReleasedMember(group, release, survivor);
       assertThat(group.promise(stale).setWithoutQuorum()).isPresent();
       assertThat(group.promise(stale, current).isUpToDate(ManagedGroup.report(stale))).isFalse();
 
@@ -121,10 +128,26 @@ final class ReleasedFilesTest {
     }
   }
 
-  private static ReplicationTestNode startReleasedMember(ManagedGroup group, String name)
-      throws Exception {
+  /** The append-only file ends cleanly, so only replication.acked shows that it lacks a write. */
+  @Test
+  void aMemberKnowsFromItsReleasedRecordThatItHasLostAWrite() throws Exception {
+    try (ManagedGroup group = new ManagedGroup(folder)) {
+      int port = FreePorts.next();
+      copy("1.2.0/group/released/master", group.directory(port));
+      Path log = group.directory(port).resolve("appendonlydir/appendonly.aof.2.incr.aof");
+      String whole = Files.readString(log);
+      Files.writeString(log, whole.substring(0, whole.indexOf("*3\r\n$3\r\nSET\r\n$4\r\nlate")));
+
+      ReplicationTestNode server = group.start(port, ManagedGroup.DURABLE);
+
+      assertThat(server.number("replication_witness")).isZero();
+    }
+  }
+
+  private static ReplicationTestNode startReleasedMember(
+      ManagedGroup group, String release, String name) throws Exception {
     int port = FreePorts.next();
-    copy("1.0.0/group/released/" + name, group.directory(port));
+    copy(release + "/group/released/" + name, group.directory(port));
     return group.start(port, ManagedGroup.DURABLE);
   }
 
@@ -156,12 +179,6 @@ final class ReleasedFilesTest {
   }
 
   private static Path copy(String resource, Path target) throws IOException {
-    Path source = Path.of("src/test/resources/io/sentinelha/server", resource);
-    try (Stream<Path> files = Files.walk(source)) {
-      for (Path file : files.toList()) {
-        Files.copy(file, target.resolve(source.relativize(file)));
-      }
-    }
-    return source;
+    return TestResources.copy("io/sentinelha/server/" + resource, target);
   }
 }

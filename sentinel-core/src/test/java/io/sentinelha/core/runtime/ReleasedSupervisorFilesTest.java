@@ -1,0 +1,84 @@
+package io.sentinelha.core.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sentinelha.core.config.ConfigException;
+import io.sentinelha.core.config.ConfigFile;
+import io.sentinelha.core.config.ConfigFileStateStore;
+import io.sentinelha.core.config.ConfigSource;
+import io.sentinelha.core.engine.DurableState;
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.history.FailoverHistory;
+import io.sentinelha.core.history.FailoverHistory.Bounds;
+import io.sentinelha.testkit.TestResources;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * A supervisor of a lossless group led a switchover to port 6380 in epoch 2. It was killed right
+ * after a vote in epoch 9, which only its vote file has.
+ */
+final class ReleasedSupervisorFilesTest {
+
+  @TempDir private Path directory;
+
+  private Path copy(String release) throws IOException {
+    Path home = directory.resolve("home");
+    TestResources.copy("io/sentinelha/core/runtime/released/" + release, home);
+    return home.resolve("sentinel.conf");
+  }
+
+  private static ConfigFile open(Path file) throws ConfigException {
+    return ConfigFile.open(ConfigSource.of(file.toString()), () -> "0".repeat(40));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"1.1.0", "1.2.0"})
+  void theGroupAndTheLastVoteSurviveAStartAndAStop(String release) throws Exception {
+    Path file = copy(release);
+    ConfigFile opened = open(file);
+    DurableState state = opened.config().state();
+    DurableState.Primary group = state.primaries().get(0);
+    assertThat(state.currentEpoch().value()).isEqualTo(9);
+    assertThat(group.leaderEpoch().value()).isEqualTo(9);
+    assertThat(group.configEpoch().value()).isEqualTo(2);
+    assertThat(group.address()).isEqualTo(new Endpoint("127.0.0.1", 6380));
+    assertThat(group.settings().isLossless()).isTrue();
+    assertThat(group.replicas()).hasSize(2);
+    assertThat(group.peers()).hasSize(2);
+
+    ConfigFileStateStore store = new ConfigFileStateStore(opened);
+    store.open();
+    store.save(state, true);
+    store.close();
+
+    assertThat(file).content().contains("leader-epoch mymaster 9");
+    assertThat(open(file).config().state()).isEqualTo(state);
+  }
+
+  @Test
+  void theReplicaSetOpens() throws Exception {
+    DurableState.Primary group = open(copy("1.2.0")).config().state().primaries().get(0);
+
+    assertThat(group.view().orElseThrow().toString())
+        .startsWith("4288812322/1.266159476.0;1,acd27bca411c@127.0.0.1:6379,");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"1.1.0", "1.2.0"})
+  void theHistoryOpens(String release) throws Exception {
+    HistoryStore store = new HistoryStore(open(copy(release)).history());
+
+    try (FailoverHistory history = new FailoverHistory(store, () -> 0, Bounds.DEFAULT)) {
+      history.start();
+
+      assertThat(history.list("mymaster", 10))
+          .extracting(record -> record.get("id") + " " + record.get("outcome"))
+          .containsExactly("mymaster:2 switched", "mymaster:1 kept");
+    }
+  }
+}
