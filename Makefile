@@ -41,8 +41,8 @@ test: ## run the first test tier; needs only a JDK and Maven
 test-all: ## run both test tiers, as CI does; installs what they need on Debian
 	bin/test --all
 
-soak: ## run both tiers with the long form of each exploration; takes hours
-	bin/test --soak -- -Dmaven.test.failure.ignore=true
+soak: ## run the long form of each exploration, which takes hours; PARTS (all; see bin/soak --help)
+	bin/soak $(PARTS)
 
 it: ## run only the integration tests; needs the programs that test-all installs
 	$(MVN) package -pl it-tests -am -Dtest='io.sentinelha.it.**' -Dsurefire.failIfNoSpecifiedTests=false

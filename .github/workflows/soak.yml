@@ -9,9 +9,24 @@ permissions:
   contents: read
 
 jobs:
-  soak:
+  parts:
     runs-on: ubuntu-latest
-    timeout-minutes: 360
+    timeout-minutes: 5
+    outputs:
+      names: ${{ steps.list.outputs.names }}
+    steps:
+      - uses: actions/checkout@v7
+      - id: list
+        run: echo "names=$(bin/soak --list | jq -cRn '[inputs]')" >>"$GITHUB_OUTPUT"
+
+  soak:
+    needs: parts
+    strategy:
+      fail-fast: false
+      matrix:
+        part: ${{ fromJSON(needs.parts.outputs.names) }}
+    runs-on: ubuntu-latest
+    timeout-minutes: 100
     # The same environment as the job "all" of ci.yml, which gives the reasons.
     container:
       image: buildpack-deps:bookworm-scm
@@ -32,15 +47,15 @@ jobs:
           java-version: |
             25
             17
-      # bin/test and the launcher look there, so the test groups run on a release's JVM.
+      # bin/soak and the launcher look there, so the test groups run on a release's JVM.
       - run: mkdir -p /opt/java && ln -s "$JAVA_HOME_25_X64" /opt/java/25
       # Ends before the job's limit, which would cancel the upload too.
-      - run: make soak
-        timeout-minutes: 340
+      - run: bin/soak ${{ matrix.part }}
+        timeout-minutes: 90
       - uses: actions/upload-artifact@v7
         if: failure()
         with:
-          name: reports-soak
+          name: reports-${{ matrix.part }}
           path: |
             */target/surefire-reports
-            target/simulation.log
+            target/soak
