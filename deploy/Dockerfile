@@ -23,6 +23,9 @@ RUN /src/deploy/scripts/make-tree /opt/sentinel run server && mkdir /base \
  && if [ "$BASE" = scratch ]; then /src/deploy/scripts/make-base /base /opt/sentinel; fi
 
 FROM ${BASE}
+LABEL org.opencontainers.image.title="Sentinel HA" \
+      org.opencontainers.image.description="Keeps a Redis or Valkey master available" \
+      org.opencontainers.image.licenses="Apache-2.0"
 COPY --from=build /base /
 COPY --from=build /opt/sentinel /opt/sentinel
 COPY --from=build --chown=10001:10001 /data /data

@@ -46,6 +46,8 @@ jobs:
       attestations: write
     env:
       GH_TOKEN: ${{ github.token }}
+      # A private repository can attest only with GitHub Enterprise Cloud; there, set the variable.
+      ATTEST: ${{ !github.event.repository.private || vars.ATTEST == 'true' }}
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-java@v6
@@ -59,6 +61,11 @@ jobs:
       - run: bin/release chart
       - run: bin/release sbom
       - run: bin/release checksums
+      # Before the release's tag is pushed, so that a failure leaves no partial release.
+      - uses: actions/attest-build-provenance@v4
+        if: env.ATTEST == 'true'
+        with:
+          subject-checksums: target/dist/SHA256SUMS
       - run: |
           for program in docker 'helm registry'; do
             echo "$GH_TOKEN" | $program login ghcr.io --username "$GITHUB_ACTOR" --password-stdin
@@ -68,9 +75,7 @@ jobs:
           digest=$(bin/release push-index)
           printf 'name=ghcr.io/%s\ndigest=%s\n' "${GITHUB_REPOSITORY,,}" "$digest" >>"$GITHUB_OUTPUT"
       - uses: actions/attest-build-provenance@v4
-        with:
-          subject-checksums: target/dist/SHA256SUMS
-      - uses: actions/attest-build-provenance@v4
+        if: env.ATTEST == 'true'
         with:
           subject-name: ${{ steps.image.outputs.name }}
           subject-digest: ${{ steps.image.outputs.digest }}

@@ -208,6 +208,17 @@ final class ReleaseTest {
   }
 
   @Test
+  void theImageNamesItsLicenseVersionAndCommit() throws IOException {
+    String commit = CheckedCommand.run(clone, "git", "rev-parse", "HEAD").strip();
+
+    assertThat(
+            CheckedCommand.run(
+                directory, "docker", "inspect", "--format={{.Config.Labels}}", IMAGE))
+        .contains("image.licenses:Apache-2.0", "image.revision:" + commit)
+        .containsPattern("image\\.version:\\d+\\.\\d+");
+  }
+
+  @Test
   void theImageRunsTheDemoWithItsProxy() throws IOException {
     String demo = "docker run --rm --network=none " + IMAGE + " demo || true";
     assertThat(CheckedCommand.run(directory, "sh", "-c", demo))
