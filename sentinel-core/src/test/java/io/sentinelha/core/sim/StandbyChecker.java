@@ -1,7 +1,9 @@
 package io.sentinelha.core.sim;
 
 import io.sentinelha.core.engine.DurableState;
+import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.LinkRequest;
+import io.sentinelha.core.engine.Notice;
 import io.sentinelha.quorum.standby.GroupRole;
 import io.sentinelha.quorum.standby.ReceivedLog;
 import io.sentinelha.quorum.standby.RoleRecord;
@@ -45,6 +47,13 @@ public final class StandbyChecker implements SimulationObserver {
 
   private final Map<Integer, Long> arrivals = new HashMap<>();
   private Dataset heldOf = Dataset.empty("", 0);
+  private String lastFollowedId = "";
+
+  /** The supervisors of the standby that hold its master to be objectively down. */
+  private final Set<SimulatedSentinel> sawOutage = new HashSet<>();
+
+  private final Map<Integer, SimulatedDataServer> writers = new HashMap<>();
+  private final Set<SimulatedDataServer> failedOver = new HashSet<>();
   private boolean isFollowing;
   private boolean mayPromote;
   private boolean isPromoted;
@@ -84,6 +93,34 @@ public final class StandbyChecker implements SimulationObserver {
    */
   boolean isPromoted() {
     return isPromoted;
+  }
+
+  /** Whether a master of the promoted group took this write, and was then replaced as down. */
+  boolean isLeftToFailover(int write) {
+    return failedOver.contains(writers.get(write));
+  }
+
+  /** A server keeps two IDs, so after two changes nothing shows that the histories are one. */
+  boolean hasSourceForgottenTheStandby() {
+    History history = source.master().data().history();
+    return !history.id().equals(lastFollowedId) && !history.previousId().equals(lastFollowedId);
+  }
+
+  @Override
+  public void announced(SimulatedSentinel who, Notice notice) {
+    if (!standby.supervisors.contains(who)) {
+      return;
+    }
+    switch (notice.event()) {
+      case "+odown" -> sawOutage.add(who);
+      case "-odown", "+switch-master" -> sawOutage.remove(who);
+      case "+selected-slave" -> {
+        if (isPromoted && sawOutage.contains(who)) {
+          who.addressOf(standby.name).flatMap(world::server).ifPresent(failedOver::add);
+        }
+      }
+      default -> {}
+    }
   }
 
   private static RoleRecord role(DurableState state) {
@@ -143,6 +180,7 @@ public final class StandbyChecker implements SimulationObserver {
     if (!isFollowing || !head.isLinked() || !link.sessions.containsKey(head)) {
       return;
     }
+    lastFollowedId = head.data().stream();
     if (head.data() != heldOf) {
       heldOf = head.data();
       held.clear();
@@ -217,6 +255,7 @@ public final class StandbyChecker implements SimulationObserver {
   public void accepted(int write, SimulatedDataServer by) {
     boolean isOfStandby = standby.servers().contains(by);
     hasWritten |= isOfStandby;
+    writers.put(write, by);
     require(isOfStandby || !hasWritten, ONE_WRITER, by + " takes a write after the switchover");
   }
 

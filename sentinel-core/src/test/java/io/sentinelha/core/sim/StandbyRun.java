@@ -92,7 +92,8 @@ public final class StandbyRun {
           if (isExcused) {
             sites.source.attachLeftAlone();
           }
-          return sites.isCurrent() || (isExcused && sites.source.isHealthy() && sites.isDiverged());
+          boolean mayRefuse = isExcused || sites.checker.hasSourceForgottenTheStandby();
+          return sites.isCurrent() || (mayRefuse && sites.source.isHealthy() && sites.isDiverged());
         });
     if (!sites.isCurrent()) {
       sites.follow();
@@ -125,6 +126,8 @@ public final class StandbyRun {
     BitSet kept = new BitSet();
     writer.master().data().mark(kept);
     lost.andNot(kept);
+    // Replication is asynchronous, so an ordinary failover after the switchover can lose writes.
+    ((BitSet) lost.clone()).stream().filter(sites.checker::isLeftToFailover).forEach(lost::clear);
     if (writer == standby && !lost.isEmpty()) {
       throw new InvariantViolation(world, StandbyChecker.ONE_WRITER, "lost " + lost);
     }
