@@ -131,12 +131,7 @@ public final class HookCommand {
     @Override
     public Integer call() throws InterruptedException {
       DataFiles files = DataFiles.of(config);
-      if (Endpoint.parse(node).filter(NodeOwnership::isAnotherMachines).isPresent()) {
-        throw new CommandFailedException(
-            ("%s is not this machine's address, and a server runs there. Correct --node or, if this"
-                    + " machine is a clone, follow \"Clone a machine\" in the manual's install.md")
-                .formatted(node));
-      }
+
       String replicaOf =
           await(
               "START-ROLE",
@@ -153,6 +148,15 @@ public final class HookCommand {
       printResult(
           "replicaof " + replicaOf, "StartRole", Map.of("role", role, "replicaOf", replicaOf));
       return 0;
+    }
+
+    private void requireOwnNode() {
+      if (Endpoint.parse(node).filter(NodeOwnership::isAnotherMachines).isPresent()) {
+        throw new CommandFailedException(
+            ("%s is not this machine's address, and a server runs there. Correct --node or, if this"
+                    + " machine is a clone, follow \"Clone a machine\" in the manual's install.md")
+                .formatted(node));
+      }
     }
 
     /** Otherwise a former master would be a second master if it ever started without the hook. */
@@ -180,6 +184,8 @@ public final class HookCommand {
 
     /** Acts on one round of answers, and returns the arguments of replicaof once it has them. */
     private Optional<String> step(SupervisorPoll.Result result, DataFiles files) {
+      // After the round, because a clone's network may have come up only now.
+      requireOwnNode();
       if (result.tally().needsRedisSentinels()) {
         err().println("starting in the saved role: " + result.tally().obstacles());
         return Optional.of(files.savedMaster());
