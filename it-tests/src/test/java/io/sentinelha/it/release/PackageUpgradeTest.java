@@ -132,7 +132,12 @@ final class PackageUpgradeTest {
     Cli.run(directory, "init", "group", "--hosts", "10.0.0.1,10.0.0.2,10.0.0.3", "--no-tls");
     List<String> current = Files.readAllLines(directory.resolve("group/10.0.0.1/hooks.conf"));
 
-    run("install_current 2.0.0; install_current 2.1.0");
+    Path server =
+        Files.createDirectories(directory.resolve("root/etc/redis")).resolve("redis.conf");
+    Files.writeString(server, "user default off resetchannels -@all\n");
+    assertThat(run("install_current 2.0.0 2>&1")).contains("loses transactions");
+    Files.writeString(server, "user default off ~* &* +@all\n");
+    assertThat(run("install_current 2.1.0 2>&1")).doesNotContain("loses transactions");
 
     assertThat(dropIns.resolve("sentinel-ha.conf")).doesNotExist();
     // The first line has the group's ID.
