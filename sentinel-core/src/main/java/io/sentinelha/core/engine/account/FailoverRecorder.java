@@ -163,9 +163,11 @@ public final class FailoverRecorder implements FailoverObserver {
     begin(in);
     Optional<Cause> ordered = forced ? Optional.of(Cause.ORDERED) : Optional.empty();
     trigger =
-        master.activeFailover().filter(Failover.Active::isReelection).isPresent()
-            ? Optional.of(Cause.NO_TERM)
-            : ordered;
+        master
+            .activeFailover()
+            .filter(Failover.Active::isReelection)
+            .map(active -> active.changesRole() ? Cause.ORDERED : Cause.NO_TERM)
+            .or(() -> ordered);
     standing = Standing.CANDIDATE;
     note(
         What.CANDIDATE, ctx.myId, "epoch " + in + trigger.map(why -> ", " + why.text()).orElse(""));

@@ -110,6 +110,10 @@ public sealed interface Failover permits Failover.Active, Failover.Idle {
       return !(reason() instanceof FailoverReason.Outage);
     }
 
+    default boolean changesRole() {
+      return reason() instanceof FailoverReason.Reelection again && again.role().isPresent();
+    }
+
     default boolean isReelection() {
       return reason() instanceof FailoverReason.Reelection;
     }
