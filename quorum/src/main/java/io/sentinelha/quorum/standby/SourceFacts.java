@@ -31,6 +31,13 @@ public record SourceFacts(
     boolean isReplica,
     long roleEpoch) {
 
+  /** Two links with the same Sentinels see different masters only during a failover. */
+  public boolean isOtherThan(SourceFacts other) {
+    boolean hasSameSentinels =
+        !sentinels.isEmpty() && sentinels.equals(other.sentinels) && name.equals(other.name);
+    return !hasSameSentinels && !runId.equals(other.runId);
+  }
+
   Map<String, String> fields() {
     Map<String, String> fields = new LinkedHashMap<>();
     fields.put("source-sentinels", sentinels);

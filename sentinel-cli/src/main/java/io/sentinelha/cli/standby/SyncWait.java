@@ -94,8 +94,10 @@ record SyncWait(RoleClient group) {
                   link.reason(),
                   time);
       case IDLE ->
-          "the head %s has not reached the link at %s; check that address, and that it uses TLS only if the head does"
-              .formatted(status.head(), status.linkAddress());
+          time.isEmpty() // A node tries to connect only once a second.
+              ? "the head " + status.head() + " connects to the link"
+              : "the head %s has not reached the link at %s; check that address, and that it uses TLS only if the head does"
+                  .formatted(status.head(), status.linkAddress());
       case WAITING, DIVERGED -> link.reason();
     };
   }

@@ -143,6 +143,10 @@ public enum FindingCode {
       Section.STANDBY,
       "The standby has no `standby-link`, or no proxy with a link reports to the supervisor.",
       "Set `standby-link`, or start the proxies."),
+  STANDBY_WRONG_SOURCE(
+      Section.STANDBY,
+      "The standby's proxies name different sources, or one names the standby itself.",
+      "Correct `source-server` or `source-sentinels` in that proxy, and restart it."),
   STANDBY_DETACHED(
       Section.STANDBY,
       "The standby's head runs as a master, or replicates from another server than the link.",

@@ -7,6 +7,7 @@ import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.core.status.Finding.Impact;
 import io.sentinelha.quorum.standby.LinkStatus;
+import io.sentinelha.quorum.standby.SourceFacts;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -29,6 +30,7 @@ record StandbyFindings(MasterFacts facts, PrimaryView master, StandbyView standb
     }
     return Stream.of(
             check.noAddress().or(check::following),
+            check.wrongSource(),
             check.unfinishedSwitchover(),
             check.incomplete(),
             check.lossless())
@@ -162,6 +164,28 @@ record StandbyFindings(MasterFacts facts, PrimaryView master, StandbyView standb
                     .orElse("the standby's lag is unknown")
                 + (problem.isEmpty() ? "" : ": " + problem),
             "check the source, the network between the sites, and the CPU of the head and the proxy"));
+  }
+
+  /** A proxy forwards its clients to its own source, whether or not the head uses its link. */
+  private Optional<Finding> wrongSource() {
+    List<SourceFacts> sources =
+        standby.links().stream().map(link -> link.status().source()).toList();
+    List<SourceFacts> usable =
+        sources.stream().filter(source -> source.problem().isEmpty()).toList();
+    String text;
+    if (sources.stream().anyMatch(s -> s.isReplica() && s.runId().equals(master.node().runId()))) {
+      text = "a proxy's source is this standby itself, so it receives and forwards nothing";
+    } else if (usable.stream().anyMatch(source -> source.isOtherThan(usable.get(0)))) {
+      text =
+          "the proxies name different sources, so some clients may write to the wrong one: "
+              + String.join(", ", usable.stream().map(SourceFacts::address).distinct().toList());
+    } else {
+      return Optional.empty();
+    }
+    return Optional.of(
+        FindingCode.STANDBY_WRONG_SOURCE.critical(
+            text,
+            "check source-server or source-sentinels in each proxy, and restart the one that is wrong"));
   }
 
   private Optional<Finding> unfinishedSwitchover() {

@@ -147,6 +147,16 @@ record WriteFindings(
               + " supervisor, and restart them. If it is the source of an import, wait until the"
               + " copy is complete, and run";
     }
+    if (!isInGroup && master.settings().standbyLink().isPresent()) {
+      return Optional.of(
+          FindingCode.MASTER_IS_REPLICA
+              .critical(
+                  text,
+                  "if that is this group's master, or its head as a standby, name it in the 'sentinel"
+                      + " monitor' line of every supervisor, and restart them. Otherwise first check"
+                      + " that the other site takes no writes, and see the manual's second-site.md")
+              .from(node.reportedRoleSince()));
+    }
     Finding finding =
         node.replicationUp() && isInGroup
             ? FindingCode.MASTER_IS_REPLICA

@@ -67,10 +67,14 @@ final class StandbyHealthTest {
   }
 
   private void linkReports(Map<String, String> fields) {
-    ProxyState.Status proxy = new ProxyState.Status("x", "10.0.3.9:6379", "", 0, 0, 0);
+    linkReports("x", fields);
+  }
+
+  private void linkReports(String id, Map<String, String> fields) {
+    ProxyState.Status proxy = new ProxyState.Status(id, "10.0.3.9:6379", "", 0, 0, 0);
     first(standby).feed(new Event.ProxyReported(standby.name, proxy));
     first(standby)
-        .feed(new Event.LinkReported(standby.name, "x", LinkStatus.of(fields).orElseThrow()));
+        .feed(new Event.LinkReported(standby.name, id, LinkStatus.of(fields).orElseThrow()));
     world.run(200);
   }
 
@@ -144,6 +148,31 @@ final class StandbyHealthTest {
     assertThat(faults(standby)).containsExactly("standby-link-down", "replica-unlinked");
     assertThat(ready(new NodeAddress(replica.address).in(group(standby).master()).orElseThrow()))
         .isEqualTo(NodeAnswer.Kind.TRY_AGAIN);
+  }
+
+  @Test
+  void aProxyWithAnotherSourceIsReported() {
+    world.run(11_000);
+    linkReports("x", Map.of("link-state", "streaming", "lag-ms", "0", "source-run-id", "a"));
+    linkReports("y", Map.of("link-state", "idle", "source-run-id", "a"));
+    assertThat(faults(standby)).isEmpty();
+
+    linkReports("y", Map.of("link-state", "idle", "source-run-id", "b"));
+    assertThat(faults(standby)).containsExactly("standby-wrong-source");
+
+    String own = group(standby).master().node().runId();
+    linkReports(
+        "y",
+        Map.of(
+            "link-state",
+            "idle",
+            "source-run-id",
+            own,
+            "source-replica",
+            "1",
+            "source-problem",
+            "a replica"));
+    assertThat(health(standby).findings().get(0).text()).contains("this standby itself");
   }
 
   @Test
