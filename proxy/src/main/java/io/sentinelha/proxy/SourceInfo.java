@@ -52,6 +52,7 @@ record SourceInfo(HostPort address, String text, Map<String, String> fields) {
         address.toString(),
         isMaster(),
         isMaster() ? !hasGuard() || isStopped : field("master_link_status").equals("up"),
+        isStopped,
         new ReplicationState(
             field("master_replid"),
             number("master_repl_offset"),

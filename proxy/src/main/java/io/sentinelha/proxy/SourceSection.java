@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The directives of one master's link to the source of a standby. */
@@ -111,6 +112,13 @@ final class SourceSection {
   /** Null without TLS. */
   @Nullable SslContext tls() {
     return context;
+  }
+
+  List<String> ports() {
+    return Stream.of(port.value(), tlsPort.value())
+        .filter(n -> n > 0)
+        .map(String::valueOf)
+        .toList();
   }
 
   List<HostPort> supervisors() {

@@ -210,13 +210,13 @@ final class StandbyLink {
               .orElse(-1L);
       State state = acknowledged < 0 ? State.SYNCING : State.STREAMING;
       String server = session.get().server().orElse("");
-      return new LinkStatus(state, server, lagBytes, lagMillis, survey.facts());
+      return new LinkStatus(state, server, lagBytes, lagMillis, source.ports(), survey.facts());
     }
     Refusal last =
         refusal
             .filter(recent -> now - recent.at < REFUSAL_SHOWN_MILLIS)
             .orElse(new Refusal(State.IDLE, "no node has asked it for a sync", now));
-    return new LinkStatus(last.state, last.reason, -1, lagMillis, survey.facts());
+    return new LinkStatus(last.state, last.reason, -1, lagMillis, source.ports(), survey.facts());
   }
 
   void close() {

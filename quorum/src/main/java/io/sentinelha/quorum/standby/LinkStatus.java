@@ -2,6 +2,7 @@ package io.sentinelha.quorum.standby;
 
 import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -12,9 +13,19 @@ import java.util.Optional;
  * @param reason why it does not stream; otherwise the address of the server that it uses
  * @param lagBytes how far the head is behind the source's master; -1 if unknown
  * @param lagMillis how long ago the source's master had no more than the head has; -1 if unknown
+ * @param ports on which the link listens
  */
 public record LinkStatus(
-    State state, String reason, long lagBytes, long lagMillis, SourceFacts source) {
+    State state,
+    String reason,
+    long lagBytes,
+    long lagMillis,
+    List<String> ports,
+    SourceFacts source) {
+
+  public LinkStatus {
+    ports = List.copyOf(ports);
+  }
 
   /** Of several proxies, the one whose state is listed last speaks for the group. */
   public enum State {
@@ -37,6 +48,7 @@ public record LinkStatus(
     fields.put("link-reason", reason);
     fields.put("lag-bytes", Long.toString(lagBytes));
     fields.put("lag-ms", Long.toString(lagMillis));
+    fields.put("link-ports", String.join(",", ports));
     fields.putAll(source.fields());
     return fields;
   }
@@ -53,6 +65,7 @@ public record LinkStatus(
                     fields.getOrDefault("link-reason", ""),
                     SourceFacts.number(fields, "lag-bytes"),
                     SourceFacts.number(fields, "lag-ms"),
+                    List.of(fields.getOrDefault("link-ports", "").split(",", -1)),
                     SourceFacts.of(fields)));
   }
 }

@@ -4,11 +4,13 @@ package io.sentinelha.quorum.standby;
  * A server of the source, as its INFO shows it.
  *
  * @param isUsable a replica's link is up; a master has no guard that the link would satisfy
+ * @param isStopped it is a master whose writes a switchover has stopped
  * @param uptimeMillis at least this long
  */
 public record SourceServer(
     String address,
     boolean isMaster,
     boolean isUsable,
+    boolean isStopped,
     ReplicationState state,
     long uptimeMillis) {}

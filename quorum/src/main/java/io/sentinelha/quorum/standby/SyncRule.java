@@ -100,6 +100,10 @@ public record SyncRule(
     if (!isSurveyNewer) {
       return Refused.OLD_SURVEY;
     }
+    // The head may have taken over, while supervisors with an older state still report a standby.
+    if (master.get().isStopped()) {
+      return Refused.STOPPED;
+    }
     if (source.id().equals(latest.history())) {
       return once(server, Math.max(latest.offset(), source.offset()));
     }

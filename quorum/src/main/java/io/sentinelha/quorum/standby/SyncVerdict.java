@@ -33,6 +33,7 @@ public sealed interface SyncVerdict permits SyncVerdict.Allowed, SyncVerdict.Ref
     BEHIND(false, "the source's servers have not caught up with the standby"),
     UNSEEN(false, "the supervisors have not seen the head's last writes yet"),
     OLD_SURVEY(false, "the link has not surveyed the source since the head asked"),
+    STOPPED(true, "a switchover has stopped the source, and the head may have newer data"),
     UNKNOWN(true, "neither the head nor the supervisors know where the standby's data came from"),
     UNRELATED(true, "the source has none of the standby's replication IDs"),
     OLDER(true, "the source has lost writes that the standby has, and no failover explains that");

@@ -117,6 +117,7 @@ final class SimulatedLink extends SimulatedHost {
         server.isMaster()
             ? !server.guard().isOn() || server.guard().isStopped()
             : server.isLinked(),
+        server.isMaster() && server.guard().isStopped(),
         new ReplicationState(
             history.id(), history.offset(), history.previousId(), history.forkedAt() - 1),
         server.uptimeMillis() - 1_000);

@@ -27,18 +27,23 @@ final class SimulatedSite {
     this.linkAddress = new Endpoint("10.0.3." + (1 + world.groups().size()), 6390);
     world.addGroup(name, 2);
     DurableState.Primary first =
-        new DurableState.Primary(
-            name,
-            servers().get(0).address,
-            Epoch.ZERO,
-            Epoch.ZERO,
-            settings.withStandbyLink(Optional.of(linkAddress)),
-            List.of(),
-            List.of());
+        firstConfiguration(settings.withStandbyLink(Optional.of(linkAddress)));
     for (int i = 0; i < 3; i++) {
       supervisors.add(world.addSupervisor(world.newId(), List.of(first)));
       world.begin(supervisors.get(i));
     }
+  }
+
+  private DurableState.Primary firstConfiguration(PrimarySettings settings) {
+    return new DurableState.Primary(
+        name, servers().get(0).address, Epoch.ZERO, Epoch.ZERO, settings, List.of(), List.of());
+  }
+
+  /** What is left without the saved state, if standby-link was set by a command. */
+  DurableState withoutLink(SimulatedSupervisor supervisor) {
+    DurableState saved = supervisor.disk();
+    return new DurableState(
+        saved.myId(), Epoch.ZERO, saved.identity(), List.of(firstConfiguration(TwoSites.SETTINGS)));
   }
 
   List<SimulatedDataServer> servers() {

@@ -216,8 +216,13 @@ public final class SimulatedSupervisor extends SimulatedSentinel {
 
   /** Restarts from its initial configuration, as if the saved state were lost. */
   void restartWithFirstState() {
-    disk = firstState;
-    rewritten = firstState;
+    restartWith(firstState);
+  }
+
+  /** Restarts from other files, such as a backup. */
+  public void restartWith(DurableState state) {
+    disk = state;
+    rewritten = state;
     restart();
   }
 

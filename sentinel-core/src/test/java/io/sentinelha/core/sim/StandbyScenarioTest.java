@@ -2,14 +2,18 @@ package io.sentinelha.core.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.ProxyState;
 import io.sentinelha.core.sim.SimulatedDataServer.StartupData;
 import io.sentinelha.core.sim.run.RunOutcome;
 import io.sentinelha.quorum.standby.GroupRole.Kind;
+import io.sentinelha.quorum.standby.LinkStatus;
 import io.sentinelha.quorum.standby.SyncVerdict.Refused;
 import io.sentinelha.testkit.Slow;
 import io.sentinelha.testkit.Soak;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -175,6 +179,38 @@ final class StandbyScenarioTest {
         "the promotion", () -> standby.master().isMaster() && standby.allReport(Kind.PRIMARY));
   }
 
+  /** The second leader's INFO of the head is from before the promotion, that of a replica not. */
+  @Test
+  void aRepeatedPromotionLeavesThePromotedHeadInPlace() {
+    world.run(3_000);
+    SimulatedDataServer head = standby.master();
+    SimulatedSupervisor second = standby.supervisors.get(1);
+    world.network.cut(second, head);
+    world.run(300);
+    source.hosts().forEach(SimulatedHost::powerOff);
+    world.run(50);
+    for (SimulatedDataServer replica : standby.servers()) {
+      if (replica != head) {
+        // A promotion disconnects the replicas too, but only for a moment.
+        world.network.cut(replica, head);
+        replica.replication().stopFollowing();
+      }
+    }
+    sites.checker.mayPromote(true);
+    standby.request(standby.supervisors.get(0), Kind.PRIMARY, standby.version());
+    world.run(150);
+    assertThat(head.isMaster()).isTrue();
+    second.feed(new Event.Refresh(standby.name, 0));
+    world.run(30);
+
+    standby.request(second, Kind.PRIMARY, standby.version());
+    world.run(150);
+    world.network.heal();
+    world.run(5_000);
+
+    assertThat(standby.master()).isSameAs(head);
+  }
+
   @Test
   void aPromotionTakesTheReplicaThatHasMoreThanARestartedHead() {
     world.run(3_000);
@@ -203,6 +239,50 @@ final class StandbyScenarioTest {
 
     sites.await("a new head", () -> standby.master() != former && sites.isCurrent());
     assertThat(standby.allReport(Kind.STANDBY)).isTrue();
+  }
+
+  @Test
+  void supervisorsWithAStateFromBeforeTheSwitchoverEraseNothing() {
+    List<DurableState> backups =
+        standby.supervisors.stream().map(SimulatedSupervisor::disk).toList();
+    sites.stopSource();
+    promote();
+    world.run(3_000);
+    int write = sites.accepted.length() - 1;
+    world.run(100);
+
+    standby.supervisors.forEach(SimulatedHost::kill);
+    sites.checker.discards(); // It would object to the restored role.
+    for (int i = 0; i < backups.size(); i++) {
+      standby.supervisors.get(i).restartWith(backups.get(i));
+    }
+    world.run(20_000);
+
+    assertThat(standby.servers()).allMatch(server -> server.data().contains(write));
+    assertThat(sites.link.lastVerdict).contains(Refused.STOPPED);
+    promote();
+    assertThat(standby.master().data().contains(write)).isTrue();
+  }
+
+  @Test
+  void supervisorsThatHaveLostTheLinkWithTheirStateLearnItFromAProxy() {
+    standby.supervisors.forEach(SimulatedHost::kill);
+    standby.supervisors.forEach(
+        supervisor -> supervisor.restartWith(standby.withoutLink(supervisor)));
+    ProxyState.Status proxy = new ProxyState.Status("x", "10.0.3.9:6379", "", 0, 0, 0);
+    Map<String, String> link = Map.of("link-state", "idle", "link-ports", "6390");
+
+    for (int second = 0; second < 40; second++) {
+      for (SimulatedSupervisor supervisor : standby.supervisors) {
+        supervisor.feed(new Event.ProxyReported(standby.name, proxy));
+        supervisor.feed(
+            new Event.LinkReported(standby.name, "x", LinkStatus.of(link).orElseThrow()));
+      }
+      world.run(1_000);
+    }
+
+    assertThat(standby.allReport(Kind.STANDBY)).isTrue();
+    assertThat(sites.isCurrent()).isTrue();
   }
 
   @Test

@@ -93,10 +93,13 @@ public record RoleChange(EngineContext ctx, MonitoredMaster master) {
       return false;
     }
     Optional<DataNode> ahead = master.role.isStandby() ? Optional.empty() : replicaWithMoreData();
-    if (ahead.isPresent()) {
-      new ReplicaPromotion(ctx, master).begin(stage, ahead.get());
-    } else {
+    if (ahead.isEmpty()) {
       master.advance(stage.toSendingPromotion(master.node(), ctx.now));
+    } else if (master.node().infoRequestedAt() < ahead.get().info().receivedAt()) {
+      // Since its INFO, the head may have received more, or an earlier leader may have promoted it.
+      master.node().pollInfo(0);
+    } else {
+      new ReplicaPromotion(ctx, master).begin(stage, ahead.get());
     }
     return true;
   }

@@ -1,6 +1,8 @@
 package io.sentinelha.core.engine.watch;
 
+import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.Role;
@@ -24,6 +26,9 @@ public record LinkWatch(EngineContext ctx, MonitoredMaster master) {
    * whatever the state of that link: it is where the group's data comes from.
    */
   NodeInfo translate(DataNode node, NodeInfo info) {
+    if (info.role().equals(Optional.of(Role.REPLICA))) {
+      info.primary().ifPresent(this::recognizeLink);
+    }
     boolean followsLink =
         info.role().equals(Optional.of(Role.REPLICA))
             && info.primary().isPresent()
@@ -38,6 +43,22 @@ public record LinkWatch(EngineContext ctx, MonitoredMaster master) {
       headReported(info, isUp);
     }
     return info.asMaster();
+  }
+
+  /**
+   * A lost state takes standby-link along, unless the file has it. The head would then pass for a
+   * master that replicates from an unrelated server, and a failover would let the standby write.
+   */
+  private void recognizeLink(Endpoint upstream) {
+    if (master.settings().standbyLink().isEmpty()
+        && !master.role.wasGiven()
+        && master.role.links.values().stream()
+            .anyMatch(link -> link.status().ports().contains(Integer.toString(upstream.port())))
+        && master.nodes().stream().noneMatch(own -> own.address.port() == upstream.port())) {
+      master.configure(master.settings().withStandbyLink(Optional.of(upstream)));
+      master.scheduleSave();
+      master.events.publish(EventName.SET, " standby-link " + upstream);
+    }
   }
 
   private void headReported(NodeInfo info, boolean isLinked) {
@@ -67,7 +88,7 @@ public record LinkWatch(EngineContext ctx, MonitoredMaster master) {
     }
   }
 
-  /** A proxy reports on its link. No decision depends on that. */
+  /** A proxy reports on its link. */
   public void reported(Event.LinkReported event) {
     RoleState role = master.role;
     role.links.keySet().retainAll(master.proxies.keySet());

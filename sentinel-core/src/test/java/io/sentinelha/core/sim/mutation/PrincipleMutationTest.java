@@ -126,6 +126,24 @@ final class PrincipleMutationTest {
             "if (servers.isEmpty()) {",
             "aHeadThatWasPromotedByHandGetsNoOlderCopyFromALaggingReplica"),
         ofLink(
+            "a stopped source replaces newer data",
+            "SyncRule",
+            "if (master.get().isStopped()) {",
+            "if (servers.isEmpty()) {",
+            "supervisorsWithAStateFromBeforeTheSwitchoverEraseNothing"),
+        mutation(
+            "standby: a lost link stays unknown",
+            "watch.LinkWatch",
+            "info.primary().ifPresent(this::recognizeLink);",
+            "",
+            "StandbyScenarioTest.supervisorsThatHaveLostTheLinkWithTheirStateLearnItFromAProxy"),
+        mutation(
+            "standby: a replica is compared with an older INFO of the head",
+            "failover.RoleChange",
+            "master.node().infoRequestedAt() < ahead.get().info().receivedAt()",
+            "false",
+            "StandbyScenarioTest.aRepeatedPromotionLeavesThePromotedHeadInPlace"),
+        ofLink(
             "the role is not checked",
             "SyncVerdict",
             "!isMaster || server.isMaster()",
