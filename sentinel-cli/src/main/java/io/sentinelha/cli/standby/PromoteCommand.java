@@ -76,6 +76,9 @@ final class PromoteCommand extends ClientCommand {
               + RoughDuration.of(status.completeMillis())
               + " ago";
     }
+    if (status.link().filter(link -> link.source().isStopped()).isPresent()) {
+      return state + ". A switchover has stopped the source";
+    }
     return state
         + ", and the source has not been stopped: it "
         + (status.isLinked() ? "is running, and takes" : "may return, and take")
