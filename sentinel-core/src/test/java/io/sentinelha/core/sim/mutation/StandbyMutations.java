@@ -98,7 +98,7 @@ final class StandbyMutations {
           "the link does not wait for a lagging server",
           17,
           "a restart passes for a failover",
-          42,
+          64,
           "a late promotion counts",
           7);
 
