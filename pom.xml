@@ -6,7 +6,7 @@
 
   <groupId>io.sentinelha</groupId>
   <artifactId>sentinel-ha</artifactId>
-  <version>1.2.0</version>
+  <version>1.3.0</version>
   <packaging>pom</packaging>
   <name>Sentinel HA</name>
   <description>Keeps a Redis-protocol master available: a drop-in for Redis Sentinel, in Java.</description>
