@@ -2,9 +2,11 @@ package io.sentinelha.cli;
 
 import static io.sentinelha.cli.SupervisedGroup.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.StandardOpenOption.APPEND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.cli.SupervisedGroup.Member;
+import io.sentinelha.core.acl.StandardUser;
 import io.sentinelha.testkit.ChildProcess;
 import io.sentinelha.testkit.FreePorts;
 import io.sentinelha.testkit.NeedsRedis;
@@ -110,6 +112,29 @@ final class HookTest {
       former.start();
       assertThat(former.info()).as("the role is saved").containsEntry("role", "slave");
       assertThat(group.master().run("GET late")).isEqualTo("1");
+    }
+  }
+
+  /** The supervisors have no record of a standby, as after they have all lost their state. */
+  @Test
+  void aHeadKeepsItsLinkWithOnlyTheRightsOfTheUserNode() throws Exception {
+    try (SupervisedGroup group = start()) {
+      Member head = group.master();
+      int link = FreePorts.next();
+      head.run("SAVE");
+      for (Member supervisor : group.supervisors) {
+        supervisor.run(
+            "SENTINEL SET m standby-link 127.0.0.1:" + link,
+            "ACL SETUSER default -@all " + StandardUser.NODE.rulesOnSupervisors());
+      }
+      for (Member replica : group.servers.subList(1, 3)) {
+        replica.run("CONFIG SET replica-priority 0");
+      }
+      Files.writeString(head.file, "replicaof 127.0.0.1 " + link + "\n", APPEND);
+
+      CliResult role = hook(group, "start", head, "2m");
+
+      assertThat(role.out()).as(role.err()).isEqualTo("replicaof 127.0.0.1 " + link + "\n");
     }
   }
 

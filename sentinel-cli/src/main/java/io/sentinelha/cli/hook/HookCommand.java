@@ -135,7 +135,7 @@ public final class HookCommand {
       String replicaOf =
           await(
               "START-ROLE",
-              options(files.describe()),
+              options(files.describe(), files.savedMaster()),
               result -> step(result, files),
               node + " must not start, because no majority of the supervisors gives it a role");
       try {
@@ -170,16 +170,23 @@ public final class HookCommand {
       }
     }
 
-    private static SupervisorPoll.Question options(NodeFiles files) {
+    private static SupervisorPoll.Question options(NodeFiles files, String savedMaster) {
       String id = files.replicationId();
       String offset = Long.toString(files.offset());
-      return switch (files.kind()) {
-        case NONE -> new SupervisorPoll.Question(List.of("EMPTY"), List.of());
-        case WITHOUT_POSITION -> NO_OPTIONS;
-        case SNAPSHOT -> new SupervisorPoll.Question(List.of(), List.of("SNAPSHOT", id, offset));
-        case FINAL_SNAPSHOT ->
-            new SupervisorPoll.Question(List.of(), List.of("FINAL-SNAPSHOT", id, offset));
-      };
+      List<String> additions =
+          new ArrayList<>(
+              switch (files.kind()) {
+                case NONE, WITHOUT_POSITION -> List.of();
+                case SNAPSHOT -> List.of("SNAPSHOT", id, offset);
+                case FINAL_SNAPSHOT -> List.of("FINAL-SNAPSHOT", id, offset);
+              });
+      String[] address = savedMaster.split(" ", -1);
+      if (address.length == 2 && address[1].matches("\\d+")) {
+        String host = address[0].contains(":") ? "[" + address[0] + "]" : address[0];
+        additions.addAll(List.of("REPLICAOF", host + ":" + address[1]));
+      }
+      boolean isEmpty = files.kind() == NodeFiles.Kind.NONE;
+      return new SupervisorPoll.Question(isEmpty ? List.of("EMPTY") : List.of(), additions);
     }
 
     /** Acts on one round of answers, and returns the arguments of replicaof once it has them. */
@@ -214,28 +221,8 @@ public final class HookCommand {
                   + ": "
                   + IoReason.of(e));
         }
-        return "no one";
       }
-      String saved = files.savedMaster();
-      return isForgottenLink(result.witness().orElseThrow(), saved) ? saved : "no one";
-    }
-
-    /** Supervisors that have lost their state recognize a standby only by its running head. */
-    private boolean isForgottenLink(SupervisorClient supervisor, String replicaOf) {
-      String[] parts = replicaOf.split(" ", -1);
-      if (parts.length != 2 || !parts[1].matches("\\d{1,5}")) {
-        return false;
-      }
-      Map<String, String> role;
-      try {
-        role = supervisor.request("STANDBY", "STATUS", master.get()).map();
-      } catch (CommandFailedException e) {
-        return false; // An older supervisor has no standby.
-      }
-      return "0".equals(role.get("role-epoch"))
-          && Endpoint.parse(role.getOrDefault("standby-link", ""))
-              .filter(link -> link.host().equals(parts[0]) && parts[1].equals("" + link.port()))
-              .isPresent();
+      return "no one";
     }
 
     private void forceFailover(SupervisorClient supervisor) {

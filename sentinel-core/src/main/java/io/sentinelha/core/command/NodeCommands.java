@@ -35,7 +35,7 @@ final class NodeCommands {
 
   static final String START_ROLE =
       "START-ROLE <name> <host:port> [EMPTY | SNAPSHOT|FINAL-SNAPSHOT <replid> <offset>]"
-          + " [WAITED <seconds>] [LAST <epoch> <host:port>]";
+          + " [REPLICAOF <host:port>] [WAITED <seconds>] [LAST <epoch> <host:port>]";
   static final String IS_READY =
       "IS-READY <name> <host:port> <run-id> [ZONE <zone>] [LAST <epoch> <host:port>]";
   static final String PREPARE_STOP = "PREPARE-STOP <name> <host:port> [WAITED <seconds>]";
@@ -59,7 +59,12 @@ final class NodeCommands {
         call,
         request,
         node ->
-            new NodeStart(node.group(), request.node, request.files, request.waitedMillis)
+            new NodeStart(
+                    node.group(),
+                    request.node,
+                    request.files,
+                    request.savedMaster,
+                    request.waitedMillis)
                 .answer());
   }
 

@@ -26,6 +26,7 @@ final class NodeRequest {
   String runId = "";
   String zone = "";
   NodeFiles files = NodeFiles.WITHOUT_POSITION;
+  Optional<Endpoint> savedMaster = Optional.empty();
   long waitedMillis;
   private long lastEpoch;
   private NodeAddress lastMaster = new NodeAddress(Endpoint.NOWHERE);
@@ -47,6 +48,7 @@ final class NodeRequest {
         case "FINAL-SNAPSHOT" ->
             files = new NodeFiles(NodeFiles.Kind.FINAL_SNAPSHOT, text(), number());
         case "WAITED" -> waitedMillis = 1_000 * Math.min(number(), Integer.MAX_VALUE);
+        case "REPLICAOF" -> savedMaster = Endpoint.parse(text());
         case "ZONE" -> zone = zone();
         case "LAST" -> {
           lastEpoch = number();

@@ -3,6 +3,7 @@ package io.sentinelha.core.lifecycle;
 import static io.sentinelha.core.lifecycle.NodeAnswer.tryAgain;
 import static java.util.stream.Collectors.joining;
 
+import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.core.lifecycle.NodeAnswer.Kind;
@@ -14,9 +15,15 @@ import java.util.Optional;
  * Decides in which role a data node starts. Replicas copy a master as soon as it runs, so a master
  * resumes only if no replica can take over with more data.
  *
+ * @param savedMaster the master that the node's configuration file names
  * @param waitedMillis for how long the node has been asking
  */
-public record NodeStart(Confirmations group, NodeAddress node, NodeFiles files, long waitedMillis) {
+public record NodeStart(
+    Confirmations group,
+    NodeAddress node,
+    NodeFiles files,
+    Optional<Endpoint> savedMaster,
+    long waitedMillis) {
 
   /** After the master is marked as down, a failover gets this long before the master resumes. */
   private static final long FAILOVER_MILLIS = 25_000;
@@ -34,12 +41,19 @@ public record NodeStart(Confirmations group, NodeAddress node, NodeFiles files, 
 
   /** Only a primary's master may take writes, even until the supervisors first reach it. */
   private NodeAnswer resume() {
-    if (!master().standby().isStandby()) {
+    if (!master().standby().isStandby() && !isForgottenHead()) {
       return NodeAnswer.of(group.isStopped() ? Kind.STOPPED_MASTER : Kind.MASTER);
     }
     return master().settings().standbyLink().isPresent()
         ? NodeAnswer.of(Kind.HEAD)
         : tryAgain("this node is the head of a standby, which needs the setting standby-link");
+  }
+
+  /** Supervisors that have lost their state recognize a standby only by its head. */
+  private boolean isForgottenHead() {
+    return master().standby().record().chosen().since() == 0
+        && savedMaster.isPresent()
+        && savedMaster.equals(master().settings().standbyLink());
   }
 
   private NodeAnswer withFiles() {

@@ -56,6 +56,7 @@ final class NodeLifecycleTest extends StockScenario {
                                 lifecycle(s, node).group(),
                                 new NodeAddress(node.address),
                                 files,
+                                Optional.empty(),
                                 waited)
                             .answer()
                             .kind(),

@@ -87,7 +87,9 @@ final class StandbyHealthTest {
 
   private NodeAnswer.Kind start(SimulatedSite site) {
     NodeAddress node = new NodeAddress(site.master().address);
-    return new NodeStart(group(site), node, NodeFiles.WITHOUT_POSITION, 60_000).answer().kind();
+    return new NodeStart(group(site), node, NodeFiles.WITHOUT_POSITION, Optional.empty(), 60_000)
+        .answer()
+        .kind();
   }
 
   private NodeAnswer.Kind ready(NodeView node) {
