@@ -133,6 +133,9 @@ imagePullPolicy: {{ .Values.image.pullPolicy }}
 {{- if regexMatch "^(0[.]2|1[.][01])[.][0-9]+$" $tag -}}
 {{- fail (printf "sentinel.image.tag is %s, but this chart's data pods need supervisors of 1.2.0 or later: remove the tag, or raise it" $tag) -}}
 {{- end -}}
+{{- if and (regexMatch "^1[.]2[.][0-9]+$" $tag) (or (include "ha.isLossless" .) (include "ha.hasLink" .) (include "ha.isShared" .)) -}}
+{{- fail (printf "sentinel.image.tag is %s, but a lossless group, a standby and shared supervisors need 1.3.0 or later: remove the tag, or raise it" $tag) -}}
+{{- end -}}
 image: "{{ include "ha.repository" (list . .Values.sentinel.image.repository) }}:{{ $tag }}{{ with .Values.sentinel.image.digest }}@{{ . }}{{ end }}"
 imagePullPolicy: {{ .Values.sentinel.image.pullPolicy }}
 {{- end }}

@@ -42,6 +42,7 @@ final class ChartValuesTest {
           {auth: {existingUsersSecret: s}, commonConfiguration: aclfile /x} | cannot be combined
           backup: {enabled: true}                    | needs backup.volume
           sentinel: {image: {tag: 1.1.0}}            | 1.2.0 or later
+          {writeSafety: lossless, sentinel: {image: {tag: 1.2.0}}} | 1.3.0 or later
           auth: {users: [{name: peer, rules: +get, existingSecret: s}]} | is reserved
           sentinel: {replicaCount: 0}                | no failover could start
           replica: {readinessProbe: {enabled: false}} | cannot be turned off
