@@ -10,6 +10,9 @@ import io.sentinelha.core.config.ConfigSource;
 import io.sentinelha.core.runtime.Supervisor;
 import io.sentinelha.group.Await;
 import io.sentinelha.group.Ports;
+import io.sentinelha.metrics.HttpEndpoint;
+import io.sentinelha.proxy.ProxyConfig;
+import io.sentinelha.proxy.ProxyServer;
 import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
 import io.sentinelha.server.DataServer;
@@ -28,11 +31,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /**
- * Runs a master, a replica and a supervisor in this JVM, and lists the names that they serve in the
- * format of {@code released/names.txt}.
+ * Runs a master, a replica, a supervisor and a proxy in this JVM, and lists the names that they
+ * serve in the format of {@code released/names.txt}.
  */
 final class ServedNames implements AutoCloseable {
 
@@ -69,11 +73,13 @@ final class ServedNames implements AutoCloseable {
           "replicas m",
           "ckquorum m");
 
-  private final List<Integer> ports = Ports.free(4);
+  private final List<Integer> ports = Ports.free(6);
   private final int oldMaster = ports.get(0);
   private final int newMaster = ports.get(1);
   private final int supervisor = ports.get(2);
   private final int httpPort = ports.get(3);
+  private final int proxyPort = ports.get(4);
+  private final int proxyHttpPort = ports.get(5);
   private final HttpClient http = HttpClient.newHttpClient();
   private final ObjectMapper mapper = new ObjectMapper();
   private final Deque<Runnable> closers = new ArrayDeque<>();
@@ -112,6 +118,17 @@ final class ServedNames implements AutoCloseable {
           }
           return true;
         });
+    startProxy();
+  }
+
+  private void startProxy() throws Exception {
+    String line = "--master m --port %s --sentinels 127.0.0.1:%s".formatted(proxyPort, supervisor);
+    ProxyServer proxy = ProxyServer.start(ProxyConfig.of(List.of(line.split(" "))));
+    closers.push(proxy::close);
+    var address = new HttpEndpoint.Address("127.0.0.1", proxyHttpPort, Optional.empty());
+    closers.push(HttpEndpoint.open(address, proxy)::close);
+    proxy.listening().get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+    assertThat(RespClient.text(call(proxyPort, "SET", "key", "value"))).isEqualTo("OK");
   }
 
   private void startServer(int port, String line) throws Exception {
@@ -138,6 +155,7 @@ final class ServedNames implements AutoCloseable {
     for (String route : ROUTES) {
       HttpResponse<String> response =
           get(
+              httpPort,
               route.endsWith(OLD_MASTER)
                   ? route.replace(OLD_MASTER, "" + oldMaster)
                   : route.replace(NEW_MASTER, "" + newMaster));
@@ -146,9 +164,14 @@ final class ServedNames implements AutoCloseable {
         addKeys("json " + route, mapper.readTree(response.body()));
       }
     }
-    HttpResponse<String> metrics = get("/metrics");
-    assertThat(metrics.statusCode()).isEqualTo(200);
-    metrics.body().lines().forEach(this::addMetric);
+    for (String route : List.of("/healthz", "/readyz")) {
+      names.add("route proxy " + route + " " + get(proxyHttpPort, route).statusCode());
+    }
+    for (int port : List.of(httpPort, proxyHttpPort)) {
+      HttpResponse<String> metrics = get(port, "/metrics");
+      assertThat(metrics.statusCode()).isEqualTo(200);
+      metrics.body().lines().forEach(this::addMetric);
+    }
     return Set.copyOf(names);
   }
 
@@ -185,9 +208,10 @@ final class ServedNames implements AutoCloseable {
     }
   }
 
-  private HttpResponse<String> get(String route) throws IOException, InterruptedException {
+  private HttpResponse<String> get(int port, String route)
+      throws IOException, InterruptedException {
     return http.send(
-        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + httpPort + route))
+        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + route))
             .version(HttpClient.Version.HTTP_1_1)
             .timeout(Duration.ofMillis(TIMEOUT_MILLIS))
             .build(),
