@@ -10,6 +10,7 @@
 MVN ?= mvn -B
 MKDOCS ?= mkdocs
 ROUNDS ?= 10
+LAST_RELEASE = f287d546
 COMMANDS ?= 5000000
 FRAMES ?= 10000000
 DAMAGES ?= 20000
@@ -82,11 +83,11 @@ memory-stress: ## load two bundled servers in containers of MB (256) for MINUTES
 history-check: ## check client histories under faults; MINUTES (30), SEED (1), LEVEL (lossless), ARGS
 	bin/checker history --minutes $(or $(MINUTES),30) --seed $(or $(SEED),1) --level $(or $(LEVEL),lossless) $(ARGS)
 
-upgrade-check: ## rolling upgrades under writes from the launcher OLD (default: a build of fba73d48); ARGS
-	bin/checker upgrade --old "$(or $(OLD),$$(bin/checker build fba73d48))" $(ARGS)
+upgrade-check: ## rolling upgrades under writes from the launcher OLD (default: a build of the last release); ARGS
+	bin/checker upgrade --old "$(or $(OLD),$$(bin/checker build $(LAST_RELEASE)))" $(ARGS)
 
 combined-check: ## an upgrade from OLD, then faults, with zones, TLS and proxies; SERVERS (bundled), MINUTES (60), SEED (1), ARGS
-	bin/checker combined --old "$(or $(OLD),$$(bin/checker build fba73d48))" --servers $(or $(SERVERS),bundled) \
+	bin/checker combined --old "$(or $(OLD),$$(bin/checker build $(LAST_RELEASE)))" --servers $(or $(SERVERS),bundled) \
 		--minutes $(or $(MINUTES),60) --seed $(or $(SEED),1) $(ARGS)
 
 server-upgrade-check: ## rolling upgrades from redis-server to the server NEWER, with a master crash at each step; ARGS
