@@ -3,7 +3,10 @@ package io.sentinelha.core.engine.failover;
 import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.model.NodeSnapshot;
 import io.sentinelha.core.engine.model.SelectionContext;
+import java.util.Collections;
+import java.util.EnumSet;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /** Judges a replica's data against the group's, for the rules of {@link ReplicaSelection}. */
 final class ReplicaData {
@@ -26,18 +29,22 @@ final class ReplicaData {
 
   /** Why a replica may lack more than the master's last writes, the least serious first. */
   enum Doubt {
-    NONE(""),
+    NONE(0, ""),
 
-    FULL_SYNC("its full sync is unfinished"),
-    NEVER_SYNCED("not synchronized since it restarted or was demoted"),
-    OTHER_HISTORY("has not replicated from this master"),
-    MASTER_ROLE("reports the master role, so it receives no writes"),
-    EMPTY("empty, although the master had data"),
-    UNRELATED(Lineage.UNRELATED.text);
+    FULL_SYNC(1, "its full sync is unfinished"),
+    NEVER_SYNCED(2, "not synchronized since it restarted or was demoted"),
+    OTHER_HISTORY(4, "has not replicated from this master"),
+    MASTER_ROLE(8, "reports the master role, so it receives no writes"),
+    EMPTY(16, "empty, although the master had data"),
+    UNRELATED(32, Lineage.UNRELATED.text);
+
+    /** More than all less serious doubts together. */
+    final int weight;
 
     final String text;
 
-    Doubt(String text) {
+    Doubt(int weight, String text) {
+      this.weight = weight;
       this.text = text;
     }
   }
@@ -64,28 +71,41 @@ final class ReplicaData {
     return c.groupData().isEmpty() && !c.summary().hasKeys();
   }
 
+  /** The doubt that messages name. Of several, the least serious one says most about the cause. */
   static Doubt doubt(NodeSnapshot r, SelectionContext c) {
+    Set<Doubt> doubts = doubts(r, c);
+    return doubts.isEmpty() ? Doubt.NONE : Collections.min(doubts);
+  }
+
+  /** Orders replicas by their most serious doubt, so that a further doubt never helps one. */
+  static int weightOfDoubts(NodeSnapshot r, SelectionContext c) {
+    return doubts(r, c).stream().mapToInt(doubt -> doubt.weight).sum();
+  }
+
+  private static Set<Doubt> doubts(NodeSnapshot r, SelectionContext c) {
     if (c.byRank() || r.info().masterLostWrites() || c.isAdopted(r) || tookOver(r, c)) {
-      return Doubt.NONE;
+      return Set.of();
     }
     if (r.isUnrelated()) {
-      return Doubt.UNRELATED;
+      return Set.of(Doubt.UNRELATED);
     }
     if (lineage(r, c) == Lineage.EMPTY) {
-      return Doubt.EMPTY;
+      return Set.of(Doubt.EMPTY);
     }
     if (!r.isReplica()) {
-      return Doubt.MASTER_ROLE;
+      return Set.of(Doubt.MASTER_ROLE);
     }
+    Set<Doubt> doubts = EnumSet.noneOf(Doubt.class);
     if (r.info().inFullSync()) {
-      return Doubt.FULL_SYNC;
+      doubts.add(Doubt.FULL_SYNC);
     }
     if (r.info().wasNeverSynced()) {
-      return Doubt.NEVER_SYNCED;
+      doubts.add(Doubt.NEVER_SYNCED);
     }
-    boolean isInOtherHistory =
-        c.groupData().history().isPresent() && !r.data().hasIdOf(c.groupData());
-    return isInOtherHistory ? Doubt.OTHER_HISTORY : Doubt.NONE;
+    if (c.groupData().history().isPresent() && !r.data().hasIdOf(c.groupData())) {
+      doubts.add(Doubt.OTHER_HISTORY);
+    }
+    return doubts;
   }
 
   /** Whether an operator, or a leader that then failed, has promoted it during this outage. */

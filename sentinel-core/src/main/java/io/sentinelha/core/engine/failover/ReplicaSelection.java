@@ -180,7 +180,8 @@ public final class ReplicaSelection {
                   (c.offsetFirst() ? "" : "not within priority-max-lag: ")
                       + offsets(ReplicaData.progress(r, c), ReplicaData.progress(best, c))),
           new Preference<>(
-              ReplicaData::doubt, (r, best, c) -> data(r, c) + "; the best one: " + data(best, c)),
+              ReplicaData::weightOfDoubts,
+              (r, best, c) -> data(r, c) + "; the best one: " + data(best, c)),
           new Preference<>((r, c) -> !ZoneRules.isPreferred(r, c), (r, best, c) -> zones(r, c)),
           new Preference<>(
               (r, c) -> r.info().priority(),

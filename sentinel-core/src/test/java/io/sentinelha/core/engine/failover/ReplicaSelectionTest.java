@@ -422,6 +422,15 @@ final class ReplicaSelectionTest {
   }
 
   @Test
+  void aFullSyncDoesNotHideAMoreSeriousDoubt() {
+    Consumer<Replica> neverSynced = r -> r.linkDownMillis = -1_000;
+    replica(neverSynced.andThen(r -> r.isSyncing = true));
+    DataNode preferred = replica(neverSynced.andThen(r -> r.priority = 10));
+
+    assertThat(verdicts().get(0).replica()).isEqualTo(preferred.address);
+  }
+
+  @Test
   void lineageOutweighsPriority() {
     replica(r -> {});
     replica(

@@ -290,8 +290,8 @@ record SourceMutation(
               "no wait for the master",
               FailoverDelayChecker.WAITS,
               "failover.ReplicaData",
-              "static Doubt doubt(NodeSnapshot r, SelectionContext c) { if (c.byRank()",
-              "static Doubt doubt(NodeSnapshot r, SelectionContext c) { if (c.now() > 0"),
+              "static Set<Doubt> doubts(NodeSnapshot r, SelectionContext c) { if (c.byRank()",
+              "static Set<Doubt> doubts(NodeSnapshot r, SelectionContext c) { if (c.now() > 0"),
           engine(
               "a doubt excludes a replica",
               LostMasterDrill.AUTOMATIC,
