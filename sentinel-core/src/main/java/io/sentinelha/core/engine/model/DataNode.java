@@ -72,6 +72,9 @@ public final class DataNode {
   /** Whether it had data when the master was seen to start empty, and has not synced since. */
   boolean holdsOnlyCopy;
 
+  /** Whether it was last seen as an empty replica, but had synced by the time of its promotion. */
+  private boolean hasSyncedUnseen;
+
   /**
    * When this supervisor last sent the pause of a planned failover, until it lifts that; otherwise
    * {@link EngineTime#NEVER}. The pause expires on the server if this supervisor fails.
@@ -123,6 +126,12 @@ public final class DataNode {
     boolean lacksData =
         (next.data().wasEmptied() && !mayHaveSynced) || next.affiliation == Affiliation.UNRELATED;
     return lacksData && !data().isEmpty() && !data().sharesIdWith(next.data());
+  }
+
+  /** Whether the master was believed to be empty, but had synced from this node's history. */
+  boolean wasCopiedUnseenBy(DataNode master) {
+    return master.hasSyncedUnseen
+        && master.data().history().filter(own -> data().hasId(own.previousId())).isPresent();
   }
 
   /** Whether it has keys that the other node, which started empty, has never received. */
@@ -252,6 +261,8 @@ public final class DataNode {
     info = updated;
     infoText = reply.text();
     writes = writes.updatedBy(before, info, reply.changes(), infoRequestedAt());
+    hasSyncedUnseen |= before.data().wasEmptied() && !info.data().wasEmptied();
+    hasSyncedUnseen &= !info.isReplica() && info.runId().equals(before.runId());
     if (!info.runId().equals(before.runId())) {
       task.refusedPromotion = false;
       aliases.clear();

@@ -288,6 +288,9 @@ public final class Topology {
     // OnlyCopyTest.aReplicaThatCopiedTheEmptiedMasterBetweenTwoPollsHoldsNoOnlyCopy
     // OnlyCopyTest.aFormerMasterHoldsTheOnlyCopyUntilTheMasterHasAllOfIt
     node.holdsOnlyCopy &= !hasLostCopy && !data.isEmpty() && !data.isContainedIn(master.data());
+    // News of the failover may come before the INFO that shows a sync just before the promotion.
+    // OnlyCopyTest.aSyncJustBeforeThePromotionLeavesNoOnlyCopy
+    node.holdsOnlyCopy &= !node.wasCopiedUnseenBy(master);
     spareIfMasterStartedEmpty(node);
   }
 

@@ -77,4 +77,45 @@ final class OnlyCopyTest {
     assertThat(subject.master().leftAlone().containsKey(EngineFixture.MASTER))
         .isEqualTo(isLeftAlone);
   }
+
+  /**
+   * The replica is seen empty at offset 500. The master restarts, and the replica is promoted at
+   * the given offset. A higher one shows that it has synced in between.
+   */
+  @ParameterizedTest
+  @CsvSource({
+    "true, b, 800, false", "false, b, 800, false",
+    "true, a, 800, false", "false, a, 800, false",
+    "true, a, 500, true", "false, a, 500, true"
+  })
+  void aSyncJustBeforeThePromotionLeavesNoOnlyCopy(
+      boolean isHelloFirst, String previousId, int offset, boolean isLeftAlone) {
+    subject.connect(EngineFixture.MASTER);
+    reports(EngineFixture.MASTER, MASTER + "run_id:1 master_replid:a master_repl_offset:800", 50);
+    subject.connect(REPLICA);
+    reports(
+        REPLICA,
+        "run_id:r role:slave master_host:10.0.0.1 master_port:6379 master_replid:a"
+            + " master_repl_offset:500 slave_repl_offset:1 master_link_status:down",
+        0);
+    String promoted =
+        "run_id:r role:master master_replid:c master_replid2:%s".formatted(previousId)
+            + " master_repl_offset:900 second_repl_offset:%d".formatted(offset + 1);
+    var hello = new Event.HelloTold("10.0.1.2,26379," + "b".repeat(40) + ",1,p,10.0.0.2,6379,1");
+
+    if (!isHelloFirst) {
+      reports(REPLICA, promoted, isLeftAlone ? 1 : 50);
+    }
+    subject.feed(hello);
+    reports(REPLICA, promoted, 50);
+    reports(
+        EngineFixture.MASTER,
+        "run_id:2 role:master master_replid:b master_replid2:a master_repl_offset:830"
+            + " second_repl_offset:801 rdb_last_load_keys_loaded:50",
+        51);
+
+    assertThat(subject.master().node().address()).isEqualTo(REPLICA);
+    assertThat(subject.master().leftAlone().containsKey(EngineFixture.MASTER))
+        .isEqualTo(isLeftAlone);
+  }
 }
