@@ -14,6 +14,7 @@ final class ReplicaData {
   /** How a replica's data relates to the group's, the best first. */
   enum Lineage {
     SURVIVOR("has data that the master came back without"),
+    INCOMPLETE_SURVIVOR("has data that the master came back without, but is incomplete"),
     SHARED("has the master's data"),
     INCOMPLETE("incomplete: it cannot run a command or function library of the master"),
     UNKNOWN("not certain that it has the master's data"),
@@ -54,7 +55,7 @@ final class ReplicaData {
   static Lineage lineage(NodeSnapshot r, SelectionContext c) {
     if (!c.byRank()) {
       if (r.info().masterLostWrites()) {
-        return Lineage.SURVIVOR;
+        return r.info().isIncomplete() ? Lineage.INCOMPLETE_SURVIVOR : Lineage.SURVIVOR;
       }
       if (r.isUnrelated()) {
         return Lineage.UNRELATED;

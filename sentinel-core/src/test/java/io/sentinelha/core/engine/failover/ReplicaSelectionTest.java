@@ -335,6 +335,15 @@ final class ReplicaSelectionTest {
   }
 
   @Test
+  void dataThatTheMasterLostDoesNotHideThatAReplicaIsIncomplete() {
+    Consumer<Replica> survivor = r -> r.keepsMore = true;
+    replica(survivor.andThen(r -> r.isIncomplete = true).andThen(r -> r.priority = 1));
+    DataNode complete = replica(survivor);
+
+    assertThat(verdicts().get(0).replica()).isEqualTo(complete.address);
+  }
+
+  @Test
   void aReplicaWithDataThatTheMasterLostComesFirst() {
     replica(r -> r.priority = 1);
     DataNode keeper =
