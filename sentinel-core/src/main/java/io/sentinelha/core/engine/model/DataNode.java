@@ -120,18 +120,22 @@ public final class DataNode {
    */
   private boolean isMissingFrom(DataNode next) {
     // It may have synchronized since it was seen empty; it then took over a replication ID.
-    boolean mayHaveSynced =
-        !hasKeysUnlike(next)
-            && next.info.history().filter(own -> data().hasId(own.previousId())).isPresent();
+    boolean mayHaveSynced = !hasKeysUnlike(next) && hasPreviousIdOf(next);
     boolean lacksData =
         (next.data().wasEmptied() && !mayHaveSynced) || next.affiliation == Affiliation.UNRELATED;
     return lacksData && !data().isEmpty() && !data().sharesIdWith(next.data());
   }
 
-  /** Whether the master was believed to be empty, but had synced from this node's history. */
+  /**
+   * Whether a master that was last seen empty had synced from this node's history. Towards other
+   * nodes it still counts as empty, because its source may have been empty too.
+   */
   boolean wasCopiedUnseenBy(DataNode master) {
-    return master.hasSyncedUnseen
-        && master.data().history().filter(own -> data().hasId(own.previousId())).isPresent();
+    return master.hasSyncedUnseen && hasPreviousIdOf(master);
+  }
+
+  private boolean hasPreviousIdOf(DataNode other) {
+    return other.info.history().filter(own -> data().hasId(own.previousId())).isPresent();
   }
 
   /** Whether it has keys that the other node, which started empty, has never received. */
@@ -261,7 +265,7 @@ public final class DataNode {
     info = updated;
     infoText = reply.text();
     writes = writes.updatedBy(before, info, reply.changes(), infoRequestedAt());
-    hasSyncedUnseen |= before.data().wasEmptied() && !info.data().wasEmptied();
+    hasSyncedUnseen |= before.data().wasEmptied() && info.hasSyncedSince(before);
     hasSyncedUnseen &= !info.isReplica() && info.runId().equals(before.runId());
     if (!info.runId().equals(before.runId())) {
       task.refusedPromotion = false;

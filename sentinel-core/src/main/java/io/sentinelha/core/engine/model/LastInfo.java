@@ -159,21 +159,9 @@ public record LastInfo(
         reply.keys().isPresent() ? reply.keys() : keys,
         reply.isFailingOver(),
         reply.role().equals(Optional.of(Role.REPLICA)),
-        (hasSyncedBefore(reply) ? NodeData.UNKNOWN : data).updatedBy(reply, isSameProcess),
+        data.updatedBy(reply, isSameProcess),
         isMaster && isSameProcess ? promoted : EngineTime.NEVER,
         reply.synchronizing().stream().map(canonical).toList());
-  }
-
-  /**
-   * Whether this replica synced after its last reply, and was then promoted. A promotion records
-   * the replica's offset, which only a sync moves.
-   */
-  private boolean hasSyncedBefore(NodeInfo reply) {
-    long inherited = reply.history().map(own -> own.forkedAt() - 1).orElse(0L);
-    return isReplica
-        && reply.role().equals(Optional.of(Role.PRIMARY))
-        && inherited > 0
-        && history.filter(own -> own.offset() != inherited).isPresent();
   }
 
   private FullSync fullSyncAfter(NodeInfo reply, Endpoint address, LastInfo master) {
@@ -192,6 +180,18 @@ public record LastInfo(
       }
     }
     return state == FullSync.NONE && reply.isSyncing() ? FullSync.REQUESTED : state;
+  }
+
+  /**
+   * Whether the replica synced after the earlier reply, and was then promoted. A promotion records
+   * the replica's offset, which only a sync moves.
+   */
+  boolean hasSyncedSince(LastInfo earlier) {
+    long inherited = history.map(own -> own.forkedAt() - 1).orElse(0L);
+    return earlier.isReplica
+        && !isReplica
+        && inherited > 0
+        && earlier.history.filter(own -> own.offset() != inherited).isPresent();
   }
 
   /** Whether it names this master, or did before its promotion. */

@@ -248,6 +248,12 @@ public final class Topology {
   /** Applies a node's INFO reply, except for the role in it. */
   public void applyInfo(DataNode node, NodeInfo reply, long now) {
     LastInfo before = node.info();
+    // A promoted node no longer reports its link, so its copy would pass for the lost data.
+    // OnlyCopyTest.aPromotedCopyOfAnEmptiedMasterDoesNotEraseTheOnlyCopy
+    boolean isPromoted = before.isReplica() && reply.role().equals(Optional.of(Role.PRIMARY));
+    if (isPromoted && mayHaveCopiedMaster(node)) {
+      master.restartTracker.replicaSynced(node.address);
+    }
     LastInfo info =
         before.updatedBy(
             reply, node.address, this::canonicalAddress, master.address, master.info(), now);
@@ -288,7 +294,7 @@ public final class Topology {
     // OnlyCopyTest.aReplicaThatCopiedTheEmptiedMasterBetweenTwoPollsHoldsNoOnlyCopy
     // OnlyCopyTest.aFormerMasterHoldsTheOnlyCopyUntilTheMasterHasAllOfIt
     node.holdsOnlyCopy &= !hasLostCopy && !data.isEmpty() && !data.isContainedIn(master.data());
-    // News of the failover may come before the INFO that shows a sync just before the promotion.
+    // The INFO that shows a sync just before the promotion may come after the failover.
     // OnlyCopyTest.aSyncJustBeforeThePromotionLeavesNoOnlyCopy
     node.holdsOnlyCopy &= !node.wasCopiedUnseenBy(master);
     spareIfMasterStartedEmpty(node);

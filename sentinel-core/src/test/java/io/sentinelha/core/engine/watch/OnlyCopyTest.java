@@ -118,4 +118,47 @@ final class OnlyCopyTest {
     assertThat(subject.master().leftAlone().containsKey(EngineFixture.MASTER))
         .isEqualTo(isLeftAlone);
   }
+
+  /** The master restarts empty while the other replica, which has the data, is away. */
+  @ParameterizedTest
+  @CsvSource({"true, true", "true, false", "false, false"})
+  void aPromotedCopyOfAnEmptiedMasterDoesNotEraseTheOnlyCopy(
+      boolean isRestartSeen, boolean isSyncSeen) {
+    Endpoint other = new Endpoint("10.0.0.3", 6379);
+    String master = MASTER + "slave1:ip=10.0.0.3,port=6379,state=online ";
+    String replica = "run_id:s role:slave master_host:10.0.0.1 master_port:6379 ";
+    subject.connect(EngineFixture.MASTER);
+    reports(EngineFixture.MASTER, master + "run_id:1 master_replid:a master_repl_offset:800", 50);
+    subject.connect(other);
+    reports(other, LINKED + "down", 50);
+    subject.connect(REPLICA);
+    reports(
+        REPLICA,
+        replica
+            + "master_replid:x master_repl_offset:0 slave_repl_offset:1"
+            + " master_link_status:down master_link_down_since_seconds:-1",
+        0);
+
+    if (isRestartSeen) {
+      // It takes another ID, b, when its first replica attaches.
+      reports(EngineFixture.MASTER, master + "run_id:2 master_replid:y master_repl_offset:0", 0);
+    }
+    if (isSyncSeen) {
+      reports(
+          REPLICA,
+          replica
+              + "master_replid:b master_repl_offset:52 slave_repl_offset:52 master_link_status:up",
+          1);
+    }
+    reports(
+        REPLICA,
+        "run_id:s role:master master_replid:c master_replid2:b master_repl_offset:52"
+            + " second_repl_offset:53",
+        1);
+    subject.feed(new Event.HelloTold("10.0.1.2,26379," + "b".repeat(40) + ",1,p,10.0.0.2,6379,1"));
+    reports(other, LINKED + "down", 50);
+
+    assertThat(subject.master().node().address()).isEqualTo(REPLICA);
+    assertThat(subject.master().leftAlone()).containsKey(other);
+  }
 }
