@@ -143,8 +143,7 @@ final class DiskFallbackTest {
         reader.call("GET", "k");
         supervisor.call("MULTI");
         supervisor.call("REPLICAOF", "NO", "ONE");
-        group.elect(a, b);
-        group.pointAt(a, c);
+        group.elect(a, b); // c reconnects by itself.
         until(() -> c.info("loading").equals("1"));
 
         assertThat(reader.call("EXEC")).contains("LOADING");

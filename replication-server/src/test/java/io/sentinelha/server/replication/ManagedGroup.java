@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
+import org.awaitility.core.ConditionFactory;
 
 /** In-process servers, and the commands that a supervisor sends them in a view change. */
 final class ManagedGroup implements AutoCloseable {
@@ -145,15 +146,22 @@ final class ManagedGroup implements AutoCloseable {
   }
 
   void pointAt(ReplicationTestNode master, ReplicationTestNode replica) throws IOException {
-    assertThat(reconfigure(replica, "127.0.0.1 " + master.port())).contains("+OK");
-    assertThat(replica.line("REPLICATION UNFENCE " + epoch)).isEqualTo(OK);
+    assertThat(whenLoaded(() -> reconfigure(replica, "127.0.0.1 " + master.port())))
+        .contains("+OK");
+    assertThat(whenLoaded(() -> replica.line("REPLICATION UNFENCE " + epoch))).isEqualTo(OK);
+  }
+
+  /** A replica that already has this master reconnects by itself, and may be loading its data. */
+  private static String whenLoaded(Callable<String> request) {
+    return polling().until(request, reply -> !reply.startsWith("-LOADING"));
   }
 
   String reconfigure(ReplicationTestNode server, String target) throws IOException {
     server.line("REPLICATION EPOCH " + epoch);
     server.line("MULTI");
-    server.line("SLAVEOF " + target);
-    return server.line("EXEC");
+    String queued = server.line("SLAVEOF " + target);
+    String result = server.line("EXEC");
+    return queued.startsWith("-LOADING") ? queued : result;
   }
 
   String fetch(ReplicationTestNode server, ReplicationTestNode source, Position wanted)
@@ -198,12 +206,15 @@ final class ManagedGroup implements AutoCloseable {
 
   /** Like {@link ReplicationTestNode#until}, without a delay before the first attempt. */
   static void until(Callable<Boolean> condition) {
-    await()
+    polling().until(condition);
+  }
+
+  private static ConditionFactory polling() {
+    return await()
         .atMost(ReplicationTestNode.PATIENCE)
         .pollInSameThread()
         .pollDelay(Duration.ZERO)
-        .pollInterval(Duration.ofMillis(10))
-        .until(condition);
+        .pollInterval(Duration.ofMillis(10));
   }
 
   @Override
