@@ -68,6 +68,31 @@ final class CheckConfigTest {
         .doesNotContain("timeout");
   }
 
+  /** A rewrite gives each save point a line, and appends those for which the file has none. */
+  @ParameterizedTest
+  @CsvSource({
+    "INCLUDE, true",
+    "INCLUDE;save 900 1;save 60 1000, true",
+    "INCLUDE;save 900 1 60 1000, true",
+    "save 900 1 60 1000;INCLUDE, true",
+    "save 900 1;save 60 1000;INCLUDE, false",
+    "INCLUDE;save 900 1, false",
+    "INCLUDE;save \"\", false",
+    "save 900 1;save 60 1000, false"
+  })
+  void savePointsThatAnIncludeMakesRedisDropAreReported(String lines, boolean isReported)
+      throws Exception {
+    Path included = Files.writeString(folder.resolve("local.inc"), "timeout 5\n");
+    Path file = folder.resolve("redis.conf");
+    Files.writeString(
+        file, ("port 6379;" + lines).replace(";", "\n").replace("INCLUDE", "include " + included));
+
+    CliResult outcome = CliResult.of("check-config", file.toString());
+
+    assertThat(outcome.status()).as(outcome.toString()).isZero();
+    assertThat(outcome.out().contains("only the last 'save' line")).isEqualTo(isReported);
+  }
+
   @Test
   void elsewhereTurnsMissingPathsIntoWarnings() throws Exception {
     Path file =

@@ -22,6 +22,8 @@ final class IncludeChecks implements StatementReader.Listener {
   /** CONFIG REWRITE never writes these. */
   private static final Set<String> NOT_SAVED = Set.of("rename-command");
 
+  private static final int DEFAULT_SAVE_POINTS = 3;
+
   private final StatementReader reader =
       new StatementReader(ConfigLines::read, Integer.MAX_VALUE, this);
   private final List<String> notes = new ArrayList<>();
@@ -34,6 +36,12 @@ final class IncludeChecks implements StatementReader.Listener {
 
   private Path directory = Path.of(".");
 
+  /** The place of the first include line; empty before it. */
+  private String firstInclude = "";
+
+  private int savePoints;
+  private int saveLinesBeforeInclude;
+
   private IncludeChecks() {}
 
   /** Lines for standard output. The server's own reader reports what is invalid. */
@@ -41,6 +49,7 @@ final class IncludeChecks implements StatementReader.Listener {
     IncludeChecks checks = new IncludeChecks();
     checks.reader.read(Path.of(file), file, ConfigLines::read);
     checks.reportOverrides(file);
+    checks.reportDroppedSavePoints();
     return checks.notes;
   }
 
@@ -48,6 +57,15 @@ final class IncludeChecks implements StatementReader.Listener {
   public void onStatement(String file, int line, String name, List<String> arguments) {
     String place = file + ":" + line;
     String directive = name.replace("slave", "replica");
+    if (directive.equals("include") && firstInclude.isEmpty()) {
+      firstInclude = place;
+    }
+    if (directive.equals("save")) {
+      // An empty argument removes the earlier points.
+      int points = arguments.size() / 2;
+      savePoints = points == 0 ? 0 : savePoints + points;
+      saveLinesBeforeInclude += firstInclude.isEmpty() ? 1 : 0;
+    }
     if (directive.equals("include") || directive.equals("dir")) {
       follow(directive, arguments);
     }
@@ -103,6 +121,20 @@ final class IncludeChecks implements StatementReader.Listener {
       notes.add(
           "note: %s: only included files set %s, so a restart undoes a change of these to their defaults"
               .formatted(file, String.join(", ", onlyIncluded)));
+    }
+  }
+
+  /**
+   * After an include, each save line makes Redis forget the earlier ones. CONFIG REWRITE gives
+   * every save point a line, even the default ones, and appends the lines that the file lacks.
+   */
+  private void reportDroppedSavePoints() {
+    boolean isSet = inMain.containsKey("save") || included.containsKey("save");
+    int points = isSet ? savePoints : DEFAULT_SAVE_POINTS;
+    if (!firstInclude.isEmpty() && points > Math.max(1, saveLinesBeforeInclude)) {
+      notes.add(
+          "warning: %s: after an include, Redis loads only the last 'save' line, so a restart can drop save points. Put one 'save' line for each point before this line"
+              .formatted(firstInclude));
     }
   }
 

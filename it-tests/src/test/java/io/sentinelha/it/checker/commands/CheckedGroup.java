@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -167,6 +168,14 @@ final class CheckedGroup implements AutoCloseable {
         Files.writeString(node.directory.resolve(GroupConfigs.INCLUDED_FILE), "");
       }
     }
+  }
+
+  /** Follows the warning about save points: their lines move to the top of the main file. */
+  void moveSaveLinesUp(CheckedProcess node) throws IOException {
+    Path main = node.directory.resolve(GroupConfigs.MAIN_FILE);
+    List<String> lines = new ArrayList<>(Files.readAllLines(main));
+    lines.sort(Comparator.comparing(line -> !line.startsWith("save ")));
+    Files.write(main, lines);
   }
 
   @Override

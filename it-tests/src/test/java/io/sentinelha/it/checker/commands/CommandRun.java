@@ -172,6 +172,10 @@ final class CommandRun {
     if (group.shape.peculiarity().conflictsWithRewrite() && result.output().contains("includ")) {
       followWarningAboutIncludes();
     }
+    boolean setsSavePoints = command instanceof SetServer set && set.name().equals("save");
+    if (setsSavePoints && result.output().contains("includ")) {
+      followWarningAboutSavePoints();
+    }
     GroupFacts before = facts;
     facts = reader.read();
     if (isSlowedDown) {
@@ -198,6 +202,16 @@ final class CommandRun {
       hasCheckedIncludes = true;
     }
     group.emptyRewrittenIncludes();
+  }
+
+  private void followWarningAboutSavePoints() throws IOException, InterruptedException {
+    for (CheckedProcess node : group.nodesOf(GroupShape.MASTER)) {
+      Path main = node.directory.resolve(GroupConfigs.MAIN_FILE);
+      if (Files.readString(main).contains(GroupConfigs.INCLUDED_FILE)
+          && shell.run(List.of("check-config", main.toString())).output().contains("'save' line")) {
+        group.moveSaveLinesUp(node);
+      }
+    }
   }
 
   private void restart(boolean kills) throws IOException, InterruptedException {
