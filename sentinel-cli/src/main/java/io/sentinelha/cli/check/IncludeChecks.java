@@ -133,7 +133,7 @@ final class IncludeChecks implements StatementReader.Listener {
     int points = isSet ? savePoints : DEFAULT_SAVE_POINTS;
     if (!firstInclude.isEmpty() && points > Math.max(1, saveLinesBeforeInclude)) {
       notes.add(
-          "warning: %s: after an include, Redis loads only the last 'save' line, so a restart can drop save points. Put one 'save' line for each point before this line"
+          "warning: %s: after an include, Redis loads only the last 'save' line, so a restart can drop save points. Write one 'save' line for each point before this line, and delete those after it"
               .formatted(firstInclude));
     }
   }
