@@ -5,6 +5,7 @@ import io.sentinelha.core.config.StateLines.Slot;
 import io.sentinelha.core.config.directives.Directive;
 import io.sentinelha.core.config.directives.Directives;
 import io.sentinelha.core.engine.DurableState;
+import io.sentinelha.core.hello.HelloAuth;
 import io.sentinelha.resp.file.AtomicFile;
 import io.sentinelha.resp.file.AtomicFile.Step;
 import io.sentinelha.resp.file.AtomicFile.StepFailed;
@@ -60,6 +61,7 @@ public final class ConfigFile {
   private final ConfigInputs sources;
   private final StateWriter disk;
   private final SentinelConfig config;
+  private final HelloAuth helloAuth;
   private final VoteFile votes;
   private final boolean hasRecoveredVotes;
   private final boolean isStateFileOutdated;
@@ -93,6 +95,7 @@ public final class ConfigFile {
     } catch (IOException e) {
       throw ConfigException.ofFile(votes.toString(), IoReason.unreadable(e));
     }
+    this.helloAuth = loaded.result().state.helloAuth();
     this.hasRecoveredVotes = !config.state().equals(read.state());
     this.lines = loaded.lines();
     ExpandedConfig expansion = sources.expand(lines);
@@ -239,6 +242,11 @@ public final class ConfigFile {
   /** The configuration as it was when the file was opened. */
   public SentinelConfig config() {
     return config;
+  }
+
+  /** As it was at the start. */
+  public HelloAuth helloAuth() {
+    return helloAuth;
   }
 
   /** The absolute path of the main file, without resolving links; empty if there is no file. */

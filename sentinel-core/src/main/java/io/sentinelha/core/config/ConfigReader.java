@@ -59,6 +59,7 @@ final class ConfigReader {
       problems.removeIf(HostDependentErrors::isHostDependent);
     }
     if (problems.isEmpty()) {
+      StartupChecks.helloAuth(result).ifPresent(problems::add);
       StartupChecks.aclFile(result, !forOtherHost).ifPresent(problems::add);
     }
     if (problems.isEmpty() && !forOtherHost) {

@@ -180,6 +180,11 @@ public final class ConfigText {
           .replaceAll(rule -> rule.matches("(?s)[><#!].*") ? rule.charAt(0) + MASK : rule);
       return new Line(words);
     }
+    if (line.name().equals("hello-secret")) {
+      List<String> words = new ArrayList<>(line.words);
+      words.subList(2, words.size()).replaceAll(secret -> MASK);
+      return new Line(words);
+    }
     // A renamed command is protected by its unguessable name.
     boolean isSecret =
         line.name().equals("rename-command")

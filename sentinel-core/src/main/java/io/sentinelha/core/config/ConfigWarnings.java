@@ -61,6 +61,7 @@ record ConfigWarnings(ParsedConfig result) {
     Origin cluster = result.origins.get("cluster.secret");
     return result.server.requirePass.isPresent()
         || (cluster != null && cluster.line() > 0)
+        || !result.state.helloSecrets.isEmpty()
         || result.state.peerLogin.password().isPresent()
         || result.state.masters.values().stream()
             .anyMatch(master -> master.settings.auth().password().isPresent());

@@ -1,5 +1,6 @@
 package io.sentinelha.core.config;
 
+import io.sentinelha.core.cluster.Secret;
 import io.sentinelha.core.config.cluster.ClusterConfigValidator;
 import io.sentinelha.core.config.cluster.ClusterProblems;
 import io.sentinelha.core.config.cluster.Variables;
@@ -14,7 +15,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds errors that involve several directives or other files: cluster, ACL file and TLS. */
+/**
+ * Finds errors that involve several directives or other files: cluster, ACL file, hellos and TLS.
+ */
 final class StartupChecks {
 
   private StartupChecks() {}
@@ -65,6 +68,28 @@ final class StartupChecks {
     } catch (IllegalArgumentException e) {
       return Optional.of(result.problem("aclfile", "cannot be used: " + e.getMessage()));
     }
+  }
+
+  /** Hellos show MACs to every subscriber, so their key must not be worth guessing elsewhere. */
+  static Optional<Problem> helloAuth(ParsedConfig result) {
+    StateDraft state = result.state;
+    if (state.helloSecrets.isEmpty() && state.requiresHelloAuth.orElse(false)) {
+      return Optional.of(
+          result.problem(
+              "sentinel hello-auth", "cannot be required without 'sentinel hello-secret'"));
+    }
+    boolean isPassword =
+        Stream.concat(
+                Stream.of(result.server.requirePass, state.peerLogin.password()),
+                state.masters.values().stream().map(master -> master.settings.auth().password()))
+            .flatMap(Optional::stream)
+            .map(Secret::new)
+            .anyMatch(state.helloSecrets::contains);
+    return isPassword
+        ? Optional.of(
+            result.problem(
+                "sentinel hello-secret", "must not be a password: use 'openssl rand -hex 32'"))
+        : Optional.empty();
   }
 
   /** Rejects data server directives that would promise a protection which the supervisor lacks. */

@@ -1,5 +1,6 @@
 package io.sentinelha.core.config;
 
+import io.sentinelha.core.cluster.Secret;
 import io.sentinelha.core.config.directives.Directive;
 import io.sentinelha.core.engine.Credentials;
 import io.sentinelha.core.engine.DurableState;
@@ -7,9 +8,11 @@ import io.sentinelha.core.engine.HostName;
 import io.sentinelha.core.engine.IpLiteral;
 import io.sentinelha.core.engine.TextValidator;
 import io.sentinelha.core.engine.ZoneSettings;
+import io.sentinelha.core.hello.HelloAuth;
 import io.sentinelha.quorum.Epoch;
 import io.sentinelha.resp.lines.ConfigTokens;
 import io.sentinelha.resp.lines.InvalidValueException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,6 +24,9 @@ final class StateDraft extends ConfigDraft {
 
   private static final int ID_LENGTH = 40;
 
+  /** Every subscriber sees MACs, and can test guesses against them. */
+  private static final int MIN_SECRET_LENGTH = 16;
+
   Optional<String> myId = Optional.empty();
   Epoch currentEpoch = Epoch.ZERO;
   String announceIp = "";
@@ -31,6 +37,8 @@ final class StateDraft extends ConfigDraft {
   boolean resolvesNames;
   boolean announcesNames;
   String zone = "";
+  List<Secret> helloSecrets = List.of();
+  Optional<Boolean> requiresHelloAuth = Optional.empty();
   final Map<String, String> addresses = new LinkedHashMap<>();
   final Map<String, MasterDraft> masters = new LinkedHashMap<>();
 
@@ -53,6 +61,10 @@ final class StateDraft extends ConfigDraft {
       case "resolve-hostnames" -> resolvesNames = args.yesNo(0);
       case "announce-hostnames" -> announcesNames = args.yesNo(0);
       case "tls-verify-hostnames" -> verifiesHostnames = args.yesNo(0);
+      case "hello-secret" -> helloSecrets = secrets(args);
+      case "hello-auth" ->
+          requiresHelloAuth =
+              Optional.of(args.choice(0, List.of("optional", "required")).equals("required"));
       case "zone" -> zone = parse(args.text(0), ZoneSettings::checkZone);
       case "known-address" -> addAddress(args.text(0), args.text(1));
       case "state-config-file" ->
@@ -75,7 +87,12 @@ final class StateDraft extends ConfigDraft {
       case "announce-hostnames" -> line(identity.announcesNames() ? "yes" : "no");
       case "zone" -> line(identity.zone());
       case "known-address" -> lines(state.addresses());
-      case "deny-scripts-reconfig", "tls-verify-hostnames", "state-config-file" -> List.of();
+      case "deny-scripts-reconfig",
+          "tls-verify-hostnames",
+          "hello-secret",
+          "hello-auth",
+          "state-config-file" ->
+          List.of();
       default -> throw unhandled(directive);
     };
   }
@@ -91,6 +108,22 @@ final class StateDraft extends ConfigDraft {
           "must have a host name and its address", host + " " + address);
     }
     addresses.put(host, address);
+  }
+
+  private static List<Secret> secrets(DirectiveArguments args) throws InvalidValueException {
+    List<Secret> secrets = new ArrayList<>();
+    for (String text : args.values()) {
+      if (text.length() < MIN_SECRET_LENGTH) {
+        throw new InvalidValueException(
+            "must have at least " + MIN_SECRET_LENGTH + " characters: use 'openssl rand -hex 32'");
+      }
+      secrets.add(new Secret(text));
+    }
+    return secrets;
+  }
+
+  HelloAuth helloAuth() {
+    return new HelloAuth(helloSecrets, !helloSecrets.isEmpty() && requiresHelloAuth.orElse(true));
   }
 
   private static String id(String id) throws InvalidValueException {

@@ -62,7 +62,8 @@ public sealed interface Event
         Event.RoleTold,
         Event.RoleAnswered,
         Event.HoldProxies,
-        Event.LinkReported {
+        Event.LinkReported,
+        Event.HelloRequested {
 
   /** The state is loaded and the listener is open. */
   record Started() implements Event {}
@@ -184,6 +185,9 @@ public sealed interface Event
 
   /** A hello arrived on a data node's pub/sub channel. */
   record HelloHeard(LinkId link, long attempt, String payload) implements Event, OfConnection {}
+
+  /** The authentication of hellos needs one published on this node, to ask or answer a peer. */
+  record HelloRequested(LinkId link, long attempt) implements Event, OfConnection {}
 
   /** A hello arrived directly from a peer. */
   record HelloTold(String payload) implements Event {}

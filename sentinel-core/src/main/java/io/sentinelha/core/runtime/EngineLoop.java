@@ -118,7 +118,10 @@ final class EngineLoop {
 
   /** Thread-safe; never blocks. */
   void post(Event event) {
-    boolean isHello = event instanceof Event.HelloHeard || event instanceof Event.HelloTold;
+    boolean isHello =
+        event instanceof Event.HelloHeard
+            || event instanceof Event.HelloTold
+            || event instanceof Event.PrimaryLeaves;
     if (isHello && events.size() >= MAX_QUEUED_HELLOS) {
       return;
     }
@@ -145,6 +148,7 @@ final class EngineLoop {
     return event instanceof Event.PingAnswered
         || event instanceof Event.HelloHeard
         || event instanceof Event.HelloAnswered
+        || event instanceof Event.HelloRequested
         || event instanceof Event.InfoAnswered
         || event instanceof Event.Heard;
   }

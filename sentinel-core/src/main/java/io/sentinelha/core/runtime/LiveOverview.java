@@ -164,7 +164,8 @@ final class LiveOverview implements Overview, AutoCloseable {
     Observations observed =
         process.observe(current, Map.of(), withAdvice).with(evidence(current, names));
     return HealthReport.of(current, select(current, names), seen.at(), observed)
-        .with(drift::findings);
+        .with(drift::findings)
+        .with(process::rejectedHellos);
   }
 
   /** Call it every second: a status needs the offsets from before it was asked for. */

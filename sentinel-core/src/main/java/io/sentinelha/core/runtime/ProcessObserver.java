@@ -3,12 +3,14 @@ package io.sentinelha.core.runtime;
 import io.sentinelha.core.config.ServerSettings;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.SupervisorView;
+import io.sentinelha.core.hello.HelloAuthenticator;
 import io.sentinelha.core.history.FailoverHistory;
 import io.sentinelha.core.link.LettuceLinks;
 import io.sentinelha.core.membership.Membership;
 import io.sentinelha.core.status.CertificateFindings;
 import io.sentinelha.core.status.ClusterFindings;
 import io.sentinelha.core.status.Finding;
+import io.sentinelha.core.status.HelloFindings;
 import io.sentinelha.core.status.Observations;
 import io.sentinelha.core.status.RemedyCommands;
 import java.time.Duration;
@@ -27,6 +29,7 @@ record ProcessObserver(
     String version,
     ServerSettings settings,
     SelfCheck selfCheck,
+    HelloAuthenticator hellos,
     FailoverHistory history,
     Supplier<AddressCheck> addresses,
     Supplier<LettuceLinks> links,
@@ -38,6 +41,10 @@ record ProcessObserver(
 
   Map<Endpoint, String> refusals() {
     return links.get().refusals();
+  }
+
+  List<Finding> rejectedHellos(SupervisorView.PrimaryView group) {
+    return HelloFindings.ofRejected(hellos.rejected(group.name()));
   }
 
   /** The advice needs file I/O, so it must not be gathered on an event loop. */
@@ -52,6 +59,8 @@ record ProcessObserver(
     List<Finding> findings = selfCheck.faults(view, refusals);
     if (withAdvice) {
       findings.addAll(selfCheck.advice(view));
+      HelloFindings.advice(hellos.auth(), view, settings.requirePass().isPresent())
+          .ifPresent(findings::add);
     }
     certificates.get().ifPresent(c -> findings.addAll(CertificateFindings.ofOwn(c.own(), now)));
     addresses.get().finding().ifPresent(findings::add);

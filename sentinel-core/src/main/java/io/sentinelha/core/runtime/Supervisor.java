@@ -16,6 +16,7 @@ import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.machine.SupervisorEngine;
+import io.sentinelha.core.hello.HelloAuthenticator;
 import io.sentinelha.core.history.FailoverHistory;
 import io.sentinelha.core.link.LettuceLinks;
 import io.sentinelha.core.membership.Membership;
@@ -86,6 +87,7 @@ public final class Supervisor implements AutoCloseable {
   private final StateSaver saver;
   private final FailoverHistory history;
   private final AddressCheck addresses;
+  private final HelloAuthenticator hellos;
   private final LettuceLinks links;
   private final Optional<Membership> membership;
   private final Optional<ClusterWideCommands> clusterWide;
@@ -126,6 +128,8 @@ public final class Supervisor implements AutoCloseable {
             new HistoryStore(file.history()),
             () -> System.currentTimeMillis() - now(),
             FailoverHistory.Bounds.DEFAULT);
+    this.hellos =
+        new HelloAuthenticator(file.helloAuth(), state.myId(), new SecureRandom(), this::now);
     this.selfCheck = new SelfCheck(file, file.history().folder());
     this.overview =
         new LiveOverview(
@@ -136,7 +140,9 @@ public final class Supervisor implements AutoCloseable {
             history,
             processObserver(settings),
             this::probe);
-    this.switchovers = new SwitchoverPlanner(overview, this::probe, this::now, this::post);
+    this.switchovers =
+        new SwitchoverPlanner(
+            overview, this::probe, this::now, this::post, file.helloAuth().isRequired());
     this.labeller = settings.podLabels().map(labels -> new PodLabeller(labels, this::view));
     this.group = EventLoops.create(SERVER_THREADS, "clients");
     this.requests = createRequests();
@@ -160,7 +166,7 @@ public final class Supervisor implements AutoCloseable {
                 linkTls.map(tls -> tls::clientContext)),
             event -> {
               addresses.inspect(event);
-              switchovers.post(event);
+              hellos.incoming(event).forEach(switchovers::post);
             });
     // Created last, because the engine's timeouts start here.
     RandomGenerator random = recorder.map(Recorder::random).orElseGet(SecureRandom::new);
@@ -377,6 +383,7 @@ public final class Supervisor implements AutoCloseable {
         owner.version(),
         settings,
         selfCheck,
+        hellos,
         history,
         () -> addresses,
         () -> links,
@@ -411,7 +418,7 @@ public final class Supervisor implements AutoCloseable {
   }
 
   private void perform(Effect effect) {
-    effects.perform(effect);
+    hellos.outgoing(effect).forEach(effects::perform);
   }
 
   private void announce(Notice notice) {

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -37,12 +38,18 @@ final class SwitchoverPlanner {
   /** How much longer a bundled master that is stopping would wait for its replicas. */
   private static final Pattern PATIENCE = Pattern.compile("(?m)^hand_over_wait_milliseconds:[1-9]");
 
+  /** In the INFO of a bundled master only while it is asking for a handover. */
+  private static final Pattern STOPPING = Pattern.compile("(?m)^hand_over_wait_milliseconds:");
+
+  private static final long INFO_TIMEOUT_MILLIS = 1_000;
+
   private static final SwitchoverFacts NO_FACTS = SwitchoverFacts.unchecked(Endpoint.NOWHERE);
 
   private final LiveOverview overview;
   private final Supplier<NodeProbe> nodes;
   private final LongSupplier clock;
   private final Consumer<Event> engine;
+  private final boolean verifiesHandovers;
 
   /** The links whose request for a handover is being prepared. */
   private final Set<LinkId> stopping = ConcurrentHashMap.newKeySet();
@@ -51,11 +58,13 @@ final class SwitchoverPlanner {
       LiveOverview overview,
       Supplier<NodeProbe> nodes,
       LongSupplier clock,
-      Consumer<Event> engine) {
+      Consumer<Event> engine,
+      boolean verifiesHandovers) {
     this.overview = overview;
     this.nodes = nodes;
     this.clock = clock;
     this.engine = engine;
+    this.verifiesHandovers = verifiesHandovers;
   }
 
   /** Passes an event on to the engine, with a target if it needs one. Never blocks. */
@@ -65,11 +74,32 @@ final class SwitchoverPlanner {
     } else if (event instanceof Event.PrimaryLeaves request
         && request.farewell().supervisor().equals(overview.view().myId())) {
       if (stopping.add(request.link())) {
-        handOver(request, clock.getAsLong());
+        verify(request, clock.getAsLong());
       }
-    } else {
+    } else if (!(event instanceof Event.PrimaryLeaves && verifiesHandovers)) {
       engine.accept(event);
     }
+  }
+
+  /** Any client can publish such a request, and a server has no secret to sign it with. */
+  @SuppressWarnings("FutureReturnValueIgnored") // It ends with an event, or with none.
+  private void verify(Event.PrimaryLeaves request, long asked) {
+    PrimaryView master = overview.view().primaries().get(request.farewell().primaryName());
+    if (!verifiesHandovers || master == null) {
+      handOver(request, asked);
+      return;
+    }
+    CompletableFuture<Optional<List<String>>> info = new CompletableFuture<>();
+    nodes.get().send(master.address(), List.of("INFO", "replication"), info::complete);
+    info.completeOnTimeout(Optional.empty(), INFO_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
+        .thenAccept(
+            reply -> {
+              if (reply.orElse(List.of()).stream().anyMatch(STOPPING.asPredicate())) {
+                handOver(request, asked);
+              } else {
+                stopping.remove(request.link());
+              }
+            });
   }
 
   /** Runs the checks on the group's nodes, and plans with their results. Never blocks. */

@@ -257,6 +257,10 @@ public enum FindingCode {
       Section.SUPERVISOR,
       "Another supervisor names a master that this one does not accept.",
       "Make the sender a member, or separate the two groups."),
+  HELLO_REJECTED(
+      Section.SUPERVISOR,
+      "Hellos keep arriving with a wrong signature, or without a required one.",
+      "Give every supervisor the same `sentinel hello-secret`, or stop the client that publishes them."),
 
   FEW_SUPERVISORS(
       Section.SETUP,
@@ -349,6 +353,10 @@ public enum FindingCode {
       Section.PROCESS,
       "It sends passwords to any server with a certificate of a trusted authority.",
       "Add `sentinel tls-verify-hostnames yes` or `tls-expected-peer-name`."),
+  HELLO_UNAUTHENTICATED(
+      Section.PROCESS,
+      "It accepts plain hellos, so a login that may publish on a data node could steer it.",
+      "Set `sentinel hello-secret`, and then drop `sentinel hello-auth optional`."),
   OPEN_FILES(
       Section.PROCESS,
       "Its limit of open files is too low for `maxclients`.",

@@ -133,6 +133,7 @@ class DirectivesTest {
         .containsExactlyInAnyOrder(
             "auth-pass",
             "sentinel-pass",
+            "hello-secret",
             "requirepass",
             "user",
             "tls-key-file-pass",

@@ -28,6 +28,9 @@ record NodeEvents(
   /** A node that refuses a hello may be loading, or its ACL may be fixed any moment. */
   private static final long REFUSED_HELLO_MILLIS = 500;
 
+  /** One hello serves all requests of this time, which a client can cause by repeating hellos. */
+  private static final long REQUESTED_HELLO_MILLIS = 50;
+
   void handle(Event.OfConnection event) {
     if (event instanceof Event.ChannelOpened e) {
       opened(e);
@@ -37,6 +40,9 @@ record NodeEvents(
     } else if (event instanceof Event.HelloHeard e) {
       node.link.receivedOnPubsub(ctx.now);
       new HelloHandler(ctx, registry).receiveThrough(master, e.payload());
+    } else if (event instanceof Event.HelloRequested) {
+      node.hello.request(ctx.now + REQUESTED_HELLO_MILLIS);
+      master.wakeBy(ctx.now + REQUESTED_HELLO_MILLIS);
     } else if (event instanceof Event.PrimaryLeaves e) {
       node.link.receivedOnPubsub(ctx.now);
       new Switchover(ctx, master).handOver(node, e.farewell());

@@ -8,6 +8,7 @@ public final class HelloSchedule {
 
   private long dueAt = EngineTime.NEVER;
   private boolean inFlight;
+  private boolean isRequested;
 
   /** Whether no hello is in flight. */
   public boolean isIdle() {
@@ -20,12 +21,23 @@ public final class HelloSchedule {
 
   public void sent() {
     inFlight = true;
+    isRequested = false;
     dueAt = EngineTime.ONCE_ANSWERED;
   }
 
   /** Makes a hello due at once. */
   public void sendNow() {
     dueAt = EngineTime.NEVER;
+  }
+
+  /** Makes a hello due by this time, even on a supervisor that otherwise sends none. */
+  public void request(long moment) {
+    isRequested = true;
+    dueAt = Math.min(dueAt, moment);
+  }
+
+  public boolean isRequested() {
+    return isRequested;
   }
 
   /** Schedules the next hello. */

@@ -205,7 +205,9 @@ public final class MonitorLink {
       kind = e.kind();
     } else if (event instanceof Event.ChannelClosed e) {
       kind = e.kind();
-    } else if (event instanceof Event.HelloHeard || event instanceof Event.PrimaryLeaves) {
+    } else if (event instanceof Event.HelloHeard
+        || event instanceof Event.HelloRequested
+        || event instanceof Event.PrimaryLeaves) {
       kind = ChannelKind.PUBSUB;
     }
     return channel(kind).filter(c -> c.isCurrent(event.attempt())).isPresent();

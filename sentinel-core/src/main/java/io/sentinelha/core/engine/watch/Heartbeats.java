@@ -1,5 +1,6 @@
 package io.sentinelha.core.engine.watch;
 
+import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.Timings;
@@ -72,7 +73,7 @@ public record Heartbeats(EngineContext ctx, NodeIndex nodes) {
       node.pollInfo(infoPeriod(master, node));
       boolean blocksHellos = node.isDrained() || node.pause.until > ctx.now || node.blocksHellos();
       if (!isQuiet && !blocksHellos) {
-        hello.ifPresent(h -> sendHello(node, h, pingPeriod));
+        hello.ifPresentOrElse(h -> sendHello(node, h, pingPeriod), () -> sendName(master, node));
       }
       node.link.ping(pingPeriod, 1);
     }
@@ -92,6 +93,18 @@ public record Heartbeats(EngineContext ctx, NodeIndex nodes) {
       }
       node.hello.sent();
       node.send(hello.to(node));
+    }
+  }
+
+  /**
+   * A supervisor that must not announce itself still authenticates the hellos of others. It
+   * publishes only the master's name, which no receiver takes for a hello.
+   */
+  private void sendName(MonitoredMaster master, DataNode node) {
+    boolean possible = node.hello.isIdle() && node.link.canSend(1);
+    if (node.hello.isRequested() && possible && ctx.isDue(node.hello.dueAt())) {
+      node.hello.sent();
+      node.send(new LinkRequest.Hello(master.id, master.name));
     }
   }
 

@@ -1,0 +1,27 @@
+package io.sentinelha.core.hello;
+
+import io.sentinelha.core.cluster.Secret;
+import java.util.List;
+
+/**
+ * The settings {@code hello-secret} and {@code hello-auth}.
+ *
+ * @param secrets the first one signs, and all are accepted; empty if hellos are not signed
+ * @param isRequired whether a hello that is not authenticated is ignored
+ */
+public record HelloAuth(List<Secret> secrets, boolean isRequired) {
+
+  /** As in Redis Sentinel. */
+  public static final HelloAuth OFF = new HelloAuth(List.of(), false);
+
+  public HelloAuth {
+    secrets = List.copyOf(secrets);
+    if (isRequired && secrets.isEmpty()) {
+      throw new IllegalArgumentException("authenticated hellos need a secret");
+    }
+  }
+
+  public boolean signs() {
+    return !secrets.isEmpty();
+  }
+}
