@@ -463,6 +463,9 @@ public final class SimulatedDataServer extends SimulatedHost {
               from.link(), attempt, refusesInfo ? Optional.empty() : Optional.of(info())));
     } else if (request instanceof LinkRequest.Hello hello) {
       publish(hello.payload());
+      for (SimulationObserver observer : world.observers()) {
+        observer.helloPublished(this, hello.payload());
+      }
       from.toClient(new Event.HelloAnswered(from.link(), attempt, hello.masterId(), true));
     } else if (request instanceof LinkRequest.ChangeRole change) {
       changeRole(from, change);

@@ -14,6 +14,8 @@ import io.sentinelha.core.engine.RoleAnswer;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.engine.machine.SupervisorEngine;
+import io.sentinelha.core.hello.HelloAuth;
+import io.sentinelha.core.hello.HelloAuthenticator;
 import io.sentinelha.core.recorder.Recorder;
 import io.sentinelha.core.state.StateDelta;
 import java.util.ArrayList;
@@ -21,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.function.UnaryOperator;
@@ -56,6 +59,11 @@ public final class SimulatedSupervisor extends SimulatedSentinel {
 
   private Map<TunablePeriod, Long> periods = Map.of();
   private SupervisorEngine engine;
+
+  /** Apart from the run's random numbers, so that a seed's other choices stay as they are. */
+  private final RandomGenerator nonces = new SplittableRandom(index);
+
+  private HelloAuthenticator hellos;
   private long lastRequest;
   private long wakePlanned = Long.MAX_VALUE;
   private long probedAt;
@@ -78,10 +86,24 @@ public final class SimulatedSupervisor extends SimulatedSentinel {
     this.rewritten = initial;
     this.random = random;
     this.engine = boot();
+    this.hellos = authenticator(HelloAuth.OFF);
   }
 
   private SupervisorEngine boot() {
     return new SupervisorEngine(disk, address.port(), random, localNow());
+  }
+
+  private HelloAuthenticator authenticator(HelloAuth auth) {
+    return new HelloAuthenticator(auth, disk.myId(), nonces, this::localNow);
+  }
+
+  /** Call it while the supervisor is not running. */
+  public void authenticateHellos(HelloAuth auth) {
+    hellos = authenticator(auth);
+  }
+
+  HelloAuthenticator hellos() {
+    return hellos;
   }
 
   /** Sets timing overrides that are applied at every start. */
@@ -211,6 +233,7 @@ public final class SimulatedSupervisor extends SimulatedSentinel {
   public void restart() {
     start();
     engine = boot();
+    hellos = authenticator(hellos.auth());
     begin();
   }
 
@@ -243,7 +266,14 @@ public final class SimulatedSupervisor extends SimulatedSentinel {
         && !connection.isCloseDelivered()) {
       lastInfos.put(connection.server.index, answer.info().get());
     }
-    feed(event);
+    for (Event passed : hellos.incoming(event)) {
+      if (event instanceof Event.HelloHeard message && passed instanceof Event.HelloHeard) {
+        for (SimulationObserver observer : world.observers()) {
+          observer.helloAccepted(this, message.payload());
+        }
+      }
+      feed(passed);
+    }
   }
 
   void feed(Event event) {
@@ -257,7 +287,7 @@ public final class SimulatedSupervisor extends SimulatedSentinel {
     for (int i = 0; i < effects.size() && incarnationAtStart == incarnation(); i++) {
       Effect effect = effects.get(i);
       DecisionHash.of(effect, world.journal);
-      perform(effect);
+      hellos.outgoing(effect).forEach(this::perform);
     }
     if (incarnationAtStart == incarnation()) {
       probeLag();

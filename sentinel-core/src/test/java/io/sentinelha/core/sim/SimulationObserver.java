@@ -26,6 +26,12 @@ public interface SimulationObserver {
   /** A supervisor sends a hello message. */
   default void helloSent(SimulatedSentinel who, LinkRequest.Hello hello) {}
 
+  /** A server publishes a supervisor's message on the hello channel. */
+  default void helloPublished(SimulatedDataServer node, String message) {}
+
+  /** A message from the hello channel has passed a supervisor's authentication, if it has any. */
+  default void helloAccepted(SimulatedSentinel who, String message) {}
+
   /** A supervisor sends REPLICAOF. */
   default void roleChangeSent(
       SimulatedSentinel who, SimulatedDataServer node, LinkRequest.ChangeRole command) {}

@@ -247,7 +247,7 @@ public final class SimulationRun {
     return hosts.subList(1, hosts.size());
   }
 
-  List<SimulatedSupervisor> supervisors() {
+  public List<SimulatedSupervisor> supervisors() {
     List<SimulatedSupervisor> all = new ArrayList<>();
     for (SimulatedSentinel member : members) {
       if (member instanceof SimulatedSupervisor supervisor) {

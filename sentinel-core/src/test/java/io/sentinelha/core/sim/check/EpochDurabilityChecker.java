@@ -96,7 +96,8 @@ public final class EpochDurabilityChecker implements SimulationObserver {
     if (Objects.equals(lastHello.put(who.index, hello.payload()), hello.payload())) {
       return;
     }
-    HelloMessage parsed = HelloMessage.parse(hello.payload()).orElseThrow();
+    // A signature follows a space.
+    HelloMessage parsed = HelloMessage.parse(hello.payload().split(" ", 2)[0]).orElseThrow();
     SimulatedSentinel.PersistedElectionState kept = who.persistedState(parsed.masterName());
     require(
         parsed.currentEpoch() <= kept.currentEpoch() && parsed.configEpoch() <= kept.configEpoch(),

@@ -12,6 +12,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Breaks each principle of a failover or a standby, and checks that its scripted test fails. */
 final class PrincipleMutationTest {
 
+  private static final String FORGED = "forgedHellosChangeNothingUnderRandomFaults";
+
   private static Arguments mutation(
       String name,
       String type,
@@ -82,6 +84,36 @@ final class PrincipleMutationTest {
             "",
             "LeftAloneTest.theOnlyCopyIsLeftAloneUntilOneCommandDecides",
             true),
+        ofHellos(
+            "signatures are not required",
+            "HelloAuthenticator",
+            "|| !auth.isRequired()",
+            "|| true",
+            FORGED),
+        ofHellos(
+            "any MAC is accepted",
+            "HelloAuthenticator",
+            "!signer.isValid(message)",
+            "false",
+            FORGED),
+        ofHellos(
+            "a copy counts again",
+            "HelloSession",
+            "message.sequence() <= last",
+            "last < 0",
+            FORGED),
+        ofHellos(
+            "no nonce is repeated",
+            "HelloSession",
+            "!message.answers().contains(nonce)",
+            "false",
+            "aRemovedSupervisorDoesNotReturnWithItsOldHellos"),
+        ofHellos(
+            "a hello counts on any server",
+            "HelloAuthenticator",
+            "|| !hello.node().equals(session.node())",
+            "",
+            "aClientCannotJoinTwoGroupsThatShareTheNameAndTheSecret"),
         mutation(
             "hellos: any master is followed",
             "watch.HelloFilter",
@@ -161,6 +193,16 @@ final class PrincipleMutationTest {
             "return role.isStopped() ?",
             "return role.version < 0 ?",
             "StandbyScenarioTest.aStoppedSourceStaysStoppedInAFailover"));
+  }
+
+  private static Arguments ofHellos(
+      String name, String type, String original, String replacement, String scenario) {
+    String test = "SignedHelloTest." + scenario;
+    String qualified = "io.sentinelha.core.hello." + type;
+    return Arguments.of(
+        "hellos: " + name,
+        new SourceMutation(name, test, "sentinel-core", qualified, original, replacement),
+        new Object[0]);
   }
 
   private static Arguments ofLink(

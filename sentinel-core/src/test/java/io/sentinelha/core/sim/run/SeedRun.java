@@ -15,6 +15,7 @@ import io.sentinelha.core.sim.check.WriteInvariant;
 import io.sentinelha.core.sim.check.WriteLedger;
 import io.sentinelha.core.sim.check.WritePauseChecker;
 import io.sentinelha.core.sim.fault.FaultPlan;
+import io.sentinelha.core.sim.fault.HelloForger;
 import io.sentinelha.core.sim.fault.SimulatedFaults;
 import java.util.List;
 import java.util.Optional;
@@ -63,6 +64,14 @@ public final class SeedRun {
 
   public static RunOutcome of(long seed) {
     return new SeedRun(seed, false).run();
+  }
+
+  /** Runs a seed's faults with authenticated hellos, and a client that forges and repeats them. */
+  public static RunOutcome withForgedHellos(long seed) {
+    SeedRun run = new SeedRun(seed, false);
+    run.world.supervisors().forEach(s -> s.authenticateHellos(HelloForger.REQUIRED));
+    new HelloForger(run.world).start();
+    return run.run();
   }
 
   /** Runs a seed and records a transcript. */
