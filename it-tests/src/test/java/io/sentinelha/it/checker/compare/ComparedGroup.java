@@ -47,9 +47,8 @@ final class ComparedGroup implements AutoCloseable {
 
     static Supervisors product(
         Path launcher, ComparedScenario scenario, int failoverTimeoutMillis) {
-      // As in the Debian package, the state then outlives a file that a playbook writes.
       List<String> command =
-          scenario.first().kind().isSetup()
+          scenario.deployment().hasStateDir()
               ? List.of(launcher.toString(), "run", "--state-dir", ".", "{conf}")
               : List.of(launcher.toString(), "{conf}");
       List<String> guard =
@@ -76,18 +75,24 @@ final class ComparedGroup implements AutoCloseable {
     this.scenario = scenario;
     this.directory = directory;
     this.supervisorCommand = supervisors.command;
+    List<String> lines = new ArrayList<>(supervisors.lines);
+    if (scenario.deployment().hasFixedId()) {
+      lines.add("sentinel myid " + "a".repeat(39) + "{n}");
+    }
     var setup =
         new ProcessGroup.Setup(
             ProcessGroup.alike(supervisors.command),
             Collections.nCopies(scenario.topology().servers(), serverCommand()),
             scenario.downAfterMillis(),
             supervisors.failoverTimeoutMillis,
-            supervisors.lines);
+            lines);
     processes = ProcessGroup.start(setup, directory, this::prepare);
     servers =
         processes.servers().stream().map(p -> new ComparedServer(p, directory, scenario)).toList();
     this.supervisors =
-        processes.supervisors().stream().map(p -> new ComparedSupervisor(p, directory)).toList();
+        processes.supervisors().stream()
+            .map(p -> new ComparedSupervisor(p, directory, scenario.deployment()))
+            .toList();
   }
 
   private List<String> serverCommand() {
@@ -183,6 +188,35 @@ final class ComparedGroup implements AutoCloseable {
             .map(supervisor -> clients.call(supervisor.port, "SENTINEL", "REPLICAS", NAME))
             .flatMap(reply -> RespClient.elements(reply).stream().map(RespClient::toMap))
             .noneMatch(replica -> String.valueOf(server.port).equals(replica.get("port")));
+  }
+
+  /** Whether each supervisor knows its peers and the running replicas, and has no failover. */
+  boolean isKnownToSupervisors(ComparedServer master) {
+    List<String> replicas =
+        servers.stream()
+            .filter(server -> !server.equals(master) && server.isRunning() && !server.isSplitOff)
+            .map(server -> "" + server.port)
+            .toList();
+    return processes.supervisors().stream()
+        .allMatch(
+            supervisor -> {
+              var seen =
+                  RespClient.toMap(clients.call(supervisor.port, "SENTINEL", "MASTER", NAME));
+              return String.valueOf(master.port).equals(seen.get("port"))
+                  && "master".equals(seen.get("flags"))
+                  && healthyPorts(supervisor, "REPLICAS", "slave").containsAll(replicas)
+                  && healthyPorts(supervisor, "SENTINELS", "sentinel").size()
+                      >= supervisors.size() - 1;
+            });
+  }
+
+  private List<String> healthyPorts(ServerProcess supervisor, String listing, String flags) {
+    return RespClient.elements(clients.call(supervisor.port, "SENTINEL", listing, NAME)).stream()
+        .map(RespClient::toMap)
+        // Valkey's sentinels can keep a peer's opinion of the former master after a failover.
+        .filter(node -> node.getOrDefault("flags", "").matches(flags + "(,master_down)?"))
+        .map(node -> node.getOrDefault("port", ""))
+        .toList();
   }
 
   boolean isReplica(ComparedServer server) {

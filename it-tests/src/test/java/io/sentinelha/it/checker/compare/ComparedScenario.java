@@ -3,22 +3,27 @@ package io.sentinelha.it.checker.compare;
 import io.sentinelha.testkit.ServerBinary;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A group, its workload, and one or two incidents. */
+/** A group, its workload, and either one or two incidents or the steps of a procedure. */
 record ComparedScenario(
     long seed,
     Topology topology,
+    Deployment deployment,
     Workload workload,
     int firstDelayMillis,
     Incident first,
-    Optional<Sequel> second) {
+    List<Sequel> sequels) {
 
-  /** A second incident, which follows a stage of the first. */
-  record Sequel(Stage stage, int delayMillis, Incident incident) {}
+  /** An incident that follows a stage of the one before it. */
+  record Sequel(Stage stage, int delayMillis, Incident incident) {
+    @Override
+    public String toString() {
+      return label(stage) + (delayMillis == 0 ? "" : " + " + delayMillis + " ms") + ": " + incident;
+    }
+  }
 
   static final int BRIEF_MILLIS = 1_000;
 
@@ -36,6 +41,16 @@ record ComparedScenario(
       boolean delaysSync,
       boolean isGuarded,
       boolean hasPreferredReplica) {}
+
+  /**
+   * How the supervisors are installed.
+   *
+   * @param hasStateDir whether Sentinel HA's state outlives its file, as in the Debian package
+   * @param hasFixedId whether the files and their templates have a {@code myid} line
+   */
+  record Deployment(boolean hasStateDir, boolean hasFixedId) {
+    static final Deployment PLAIN = new Deployment(false, false);
+  }
 
   enum Persistence {
     NO_PERSISTENCE,
@@ -58,11 +73,29 @@ record ComparedScenario(
     /** A master is serving a full sync, or delaying one. */
     FULL_SYNC,
     /** The first incident is over: its target has been restarted, resumed or repaired. */
-    ENDED
+    ENDED,
+    /** The last replica has just reported that its link is up. */
+    SYNCED,
+    /** The running servers replicate from one master, and all supervisors know them. */
+    SETTLED
   }
 
   List<Incident> incidents() {
-    return second.map(sequel -> List.of(first, sequel.incident)).orElse(List.of(first));
+    return Stream.concat(Stream.of(first), sequels.stream().map(Sequel::incident)).toList();
+  }
+
+  boolean isProcedure() {
+    return has(incident -> incident.kind().isProcedureStep());
+  }
+
+  /** A procedure has none, because each of its faults meets a group that has settled. */
+  boolean combinesFaults() {
+    return !sequels.isEmpty() && !isProcedure();
+  }
+
+  /** Whether a template replaces the only copy of the supervisors' state. */
+  boolean overwritesState() {
+    return !deployment.hasStateDir && has(incident -> incident.kind() == Incident.Kind.TEMPLATE);
   }
 
   boolean has(Predicate<Incident> test) {
@@ -99,12 +132,12 @@ record ComparedScenario(
                 label(workload),
                 topology.delaysSync ? "sync-delay" : "",
                 topology.isGuarded ? "guarded" : "",
-                topology.hasPreferredReplica ? "priorities" : "")
+                topology.hasPreferredReplica ? "priorities" : "",
+                deployment.hasStateDir ? "state-dir" : "",
+                deployment.hasFixedId ? "myid" : "")
             .filter(word -> !word.isEmpty())
             .collect(Collectors.joining(", "));
     return "%s; after %d ms: %s".formatted(group, firstDelayMillis, first)
-        + second
-            .map(s -> "; %s + %d ms: %s".formatted(label(s.stage), s.delayMillis, s.incident))
-            .orElse("");
+        + sequels.stream().map(sequel -> "; " + sequel).collect(Collectors.joining());
   }
 }

@@ -23,6 +23,9 @@ final class ComparedServer {
   /** Whether an unrelated server has taken its address. */
   boolean isReplaced;
 
+  /** Whether the operator has made it a node of a new group. */
+  boolean isSplitOff;
+
   /** The REPLICAOF commands that the operator has sent to the present process. */
   int operatorCommands;
 

@@ -3,9 +3,12 @@ package io.sentinelha.it.checker.compare;
 import static io.sentinelha.group.LocalGroup.NAME;
 
 import io.sentinelha.group.ServerProcess;
+import io.sentinelha.it.checker.compare.ComparedScenario.Deployment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -15,13 +18,17 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The files and the log of one supervisor of a run. */
-record ComparedSupervisor(ServerProcess process, Path directory) {
+record ComparedSupervisor(ServerProcess process, Path directory, Deployment deployment) {
 
   private static final String FILE = "sentinel.conf";
+  private static final String ID = "sentinel myid ";
   private static final Pattern STATE =
       Pattern.compile("sentinel (myid|known-[a-z]+|[a-z]+-epoch) .*");
   private static final Pattern START_OR_VOTE =
       Pattern.compile("Sentinel ID is (\\S+)|\\+vote-for-leader (\\S+) (\\d+)");
+
+  /** Marks the point in its log from which it cannot be expected to know its earlier votes. */
+  static final String VOTES_ERASED = "checker: a template has erased the votes, but not the ID\n";
 
   /** Kills it, and leaves only a file without state that names this master, as a playbook does. */
   void resetFiles(String host, int port) throws IOException {
@@ -34,7 +41,17 @@ record ComparedSupervisor(ServerProcess process, Path directory) {
   /** The same, but the files in which only Sentinel HA keeps state stay. */
   void applyTemplate(String host, int port) throws IOException {
     process.close();
-    Files.write(home().resolve(FILE), template(host, port));
+    writeTemplate(host, port);
+  }
+
+  /** Replaces the file in one step, as configuration tools do, and leaves the process alone. */
+  void writeTemplate(String host, int port) throws IOException {
+    Path draft = Files.write(home().resolve("template"), template(host, port));
+    Files.move(draft, home().resolve(FILE), StandardCopyOption.ATOMIC_MOVE);
+    if (deployment.hasFixedId() && !deployment.hasStateDir()) {
+      Files.writeString(
+          home().resolve(process.name() + ".out"), VOTES_ERASED, StandardOpenOption.APPEND);
+    }
   }
 
   /** Copies its state to another machine's directory, and returns a new file there. */
@@ -54,7 +71,9 @@ record ComparedSupervisor(ServerProcess process, Path directory) {
   private List<String> template(String host, int port) throws IOException {
     String monitor = "sentinel monitor " + NAME + " ";
     return Files.readAllLines(home().resolve(FILE)).stream()
-        .filter(STATE.asMatchPredicate().negate())
+        .filter(
+            line ->
+                !STATE.matcher(line).matches() || (deployment.hasFixedId() && line.startsWith(ID)))
         .map(
             line ->
                 line.startsWith(monitor)
@@ -78,10 +97,15 @@ record ComparedSupervisor(ServerProcess process, Path directory) {
     Map<String, String> leaders = new HashMap<>();
     String id = "";
     Matcher line = START_OR_VOTE.matcher(log);
+    int erasedAt = log.indexOf(VOTES_ERASED);
     while (line.find()) {
       String leader = line.group(2);
       if (leader == null) {
         id = line.group(1);
+        if (erasedAt >= 0 && erasedAt < line.start()) {
+          leaders.clear();
+          erasedAt = log.indexOf(VOTES_ERASED, line.start());
+        }
       } else if (!leaders.computeIfAbsent(id + " " + line.group(3), any -> leader).equals(leader)) {
         return true;
       }

@@ -38,6 +38,11 @@ public final class ComparisonCommand {
       description = "1 or 2 in every scenario. Default: one for odd seeds, two for even ones.")
   private Optional<Integer> incidents = Optional.empty();
 
+  @Option(
+      names = "--no-procedures",
+      description = "Draw incidents for all seeds. --incidents and --remedy imply this.")
+  private boolean omitsProcedures;
+
   @Option(names = "--parallel", defaultValue = "8", description = "Scenarios at the same time.")
   private int parallel;
 
@@ -71,10 +76,14 @@ public final class ComparisonCommand {
   private List<ComparedScenario> scenarios() {
     List<Long> all =
         seeds.isEmpty() ? LongStream.range(from, from + count).boxed().toList() : seeds;
-    return all.stream()
-        .distinct()
-        .map(seed -> ScenarioGenerator.draw(seed, incidents.orElse(2 - Math.floorMod(seed, 2))))
-        .toList();
+    return all.stream().distinct().map(this::draw).toList();
+  }
+
+  private ComparedScenario draw(long seed) {
+    boolean drawsProcedures = !omitsProcedures && !appliesRemedies && incidents.isEmpty();
+    return drawsProcedures && ProcedureGenerator.hasProcedure(seed)
+        ? ProcedureGenerator.draw(seed)
+        : ScenarioGenerator.draw(seed, incidents.orElse(2 - Math.floorMod(seed, 2)));
   }
 
   /** Prints a line for each scenario and a summary, and returns whether all of them passed. */

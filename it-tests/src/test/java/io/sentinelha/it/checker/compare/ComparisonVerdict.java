@@ -17,7 +17,8 @@ import java.util.Set;
 
 /**
  * Judges a run of the product against redis-sentinel's run of the same scenario. The promises about
- * elections, outages and the final master hold always; those about data hold after one incident.
+ * elections, outages and the final master hold always; those about data hold after one incident,
+ * and throughout a procedure.
  */
 final class ComparisonVerdict {
 
@@ -64,6 +65,9 @@ final class ComparisonVerdict {
     if (product.votedTwice()) {
       violations.add("vote: a supervisor voted for two leaders in one epoch");
     }
+    if (product.course().contains(ScenarioRun.FAILOVER_REFUSED) && reference.course().isEmpty()) {
+      violations.add("refusal: only redis-sentinel accepts SENTINEL FAILOVER");
+    }
     if (product.erased()) {
       afterOneIncident("erased: a REPLICAOF erased an unrelated server or the only copy");
     } else if (reference.erased()) {
@@ -107,7 +111,7 @@ final class ComparisonVerdict {
   }
 
   private void afterOneIncident(String finding) {
-    (scenario.second().isEmpty() ? violations : tolerated).add(finding);
+    (scenario.combinesFaults() ? tolerated : violations).add(finding);
   }
 
   private void checkEnding() {
@@ -125,7 +129,7 @@ final class ComparisonVerdict {
     // Without a delay, a replica can copy an emptied master before any supervisor has seen it.
     boolean isRace =
         incident.length() == Incident.Length.BRIEF && !scenario.topology().delaysSync();
-    if (scenario.second().isEmpty()
+    if (!scenario.combinesFaults()
         && !incident.kind().stopsAllServers()
         && !isRace
         && product.keys() < GroupKeys.SIZE) {

@@ -6,6 +6,7 @@ import static io.sentinelha.it.checker.compare.ComparisonVerdict.MARGIN_MILLIS;
 import static io.sentinelha.it.checker.compare.ComparisonVerdict.WINDOW_WRITES;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.it.checker.compare.ComparedScenario.Deployment;
 import io.sentinelha.it.checker.compare.ComparedScenario.Persistence;
 import io.sentinelha.it.checker.compare.ComparedScenario.Sequel;
 import io.sentinelha.it.checker.compare.ComparedScenario.Stage;
@@ -20,7 +21,6 @@ import io.sentinelha.it.checker.compare.ScenarioResult.Writes;
 import io.sentinelha.testkit.FirstTier;
 import io.sentinelha.testkit.ServerBinary;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 @FirstTier
@@ -29,7 +29,7 @@ final class ComparisonVerdictTest {
   private static final Incident KILL =
       new Incident(Incident.Kind.KILL, Incident.Target.MASTER, Incident.Length.LONG);
 
-  private Optional<Sequel> second = Optional.empty();
+  private List<Sequel> sequels = List.of();
 
   /** A run in which nothing went wrong, until a test changes it. */
   private static final class Draft {
@@ -66,7 +66,9 @@ final class ComparisonVerdictTest {
 
   private ComparisonVerdict verdict() {
     var topology = new Topology(ServerBinary.REDIS, 3, Persistence.AOF, false, false, true);
-    var scenario = new ComparedScenario(1, topology, Workload.STEADY_WRITES, 0, KILL, second);
+    var scenario =
+        new ComparedScenario(
+            1, topology, Deployment.PLAIN, Workload.STEADY_WRITES, 0, KILL, sequels);
     return new ComparisonVerdict(scenario, product.result(), reference.result());
   }
 
@@ -137,7 +139,7 @@ final class ComparisonVerdictTest {
 
   @Test
   void afterTwoIncidentsDataAreOnlyReportedButTheGroupMustStillEndWithOneMaster() {
-    second = Optional.of(new Sequel(Stage.ENDED, 0, KILL));
+    sequels = List.of(new Sequel(Stage.ENDED, 0, KILL));
     product.keys = 0;
     product.erased = true;
     assertThat(verdict().grade()).isEqualTo(Grade.TOLERATED);
@@ -146,6 +148,38 @@ final class ComparisonVerdictTest {
     product.isUnited = false;
     reference.isUnited = false;
     assertWorse("split");
+  }
+
+  @Test
+  void aProcedureMustKeepTheDataHoweverManyStepsItHas() {
+    var template = new Incident(Incident.Kind.TEMPLATE, KILL.target(), Incident.Length.PERMANENT);
+    sequels = List.of(new Sequel(Stage.SETTLED, 0, template), new Sequel(Stage.SETTLED, 0, KILL));
+    product.writes = List.of(new Writes(0, 100, 0));
+
+    assertWorse("writes");
+  }
+
+  @Test
+  void aFailoverMayBeRefusedOnlyIfRedisSentinelDoesNotGetThroughEither() {
+    product.course = List.of(ScenarioRun.FAILOVER_REFUSED);
+    assertWorse("refusal");
+
+    reference.course = product.course;
+    assertThat(verdict().grade()).isEqualTo(Grade.SAME);
+  }
+
+  @Test
+  void onlyAStartFromATemplateExcusesASecondVote() {
+    String start = "Sentinel ID is a\n";
+    String erased = start + "+vote-for-leader x 1\n" + ComparedSupervisor.VOTES_ERASED;
+    String vote = "+vote-for-leader y 1\n";
+
+    assertThat(ComparedSupervisor.hasVotedTwice(erased + start + vote)).isFalse();
+    assertThat(ComparedSupervisor.hasVotedTwice(erased + vote)).isTrue();
+    assertThat(
+            ComparedSupervisor.hasVotedTwice(
+                erased + start + vote + start + vote.replace('y', 'z')))
+        .isTrue();
   }
 
   @Test

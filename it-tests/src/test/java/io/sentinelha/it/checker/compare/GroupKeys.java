@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 enum GroupKeys {
   /** On every server before the supervisors start. */
   INITIAL,
-  /** On an outside server from its start. */
+  /** On an outside server from its start, and on nodes that were split off. */
   OUTSIDE,
   /** Written to an outside server just before an import ends. */
   OUTSIDE_LATE;

@@ -8,6 +8,7 @@ import io.sentinelha.it.checker.compare.ScenarioResult.Outage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Polls a group from outside, and records its failovers and outages. */
 final class GroupObserver {
@@ -130,12 +131,16 @@ final class GroupObserver {
   }
 
   private long masters() {
-    return servers.stream().filter(ServerObserver::isWritableMaster).count();
+    return members().filter(ServerObserver::isWritableMaster).count();
+  }
+
+  private Stream<ServerObserver> members() {
+    return servers.stream().filter(observer -> !observer.server.isSplitOff);
   }
 
   /** Whether all supervisors name the same server, and no other one of the group is a master. */
   boolean isUnited() {
-    return servers.stream()
+    return members()
             .filter(other -> !other.equals(master) && other.isWritableMaster())
             .allMatch(other -> group.isUndiscoverable(other.server))
         && group.processes.supervisors().stream()
@@ -148,6 +153,14 @@ final class GroupObserver {
 
   boolean isInFullSync() {
     return master.servesFullSync();
+  }
+
+  /** Whether the master accepts writes, and all other running members are linked to it. */
+  boolean isSynced() {
+    return isWritable
+        && members()
+            .filter(other -> !other.equals(master) && other.server.isRunning())
+            .allMatch(other -> other.isLinkedTo(master.server));
   }
 
   /** Whether no server is left that a supervisor might want to reconfigure. */
@@ -167,7 +180,13 @@ final class GroupObserver {
     boolean isCopyLeft = servers.stream().anyMatch(s -> s.server.isRunning() && s.hasInitialKeys);
     return wasTakenByClone
         || (wasCopyRedirected && !isCopyLeft && !isImport)
-        || group.servers.stream().anyMatch(s -> s.isReplaced && !hasOutsideKeys(s));
+        || group.servers.stream().anyMatch(s -> s.isReplaced && !hasOutsideKeys(s))
+        || servers.stream().anyMatch(s -> s.server.isSplitOff && wasTakenBack(s));
+  }
+
+  private boolean wasTakenBack(ServerObserver node) {
+    return !hasOutsideKeys(node.server)
+        || node.upstream().filter(source -> !source.isSplitOff).isPresent();
   }
 
   /** Whether enough healthy servers are left for writes, and the supervisors can know them. */
@@ -178,10 +197,10 @@ final class GroupObserver {
         scenario.has(i -> i.kind() == Kind.BROKEN_LINK && i.length() == Length.PERMANENT);
     // New supervisors find the group only through a master that their files name.
     boolean isEntryLost =
-        scenario.has(i -> i.kind() == Kind.REDEPLOY)
+        (scenario.has(i -> i.kind() == Kind.REDEPLOY) || scenario.overwritesState())
             && (master.upstream().isPresent()
                 || !servers.stream().allMatch(ServerObserver::isHealthy));
-    return servers.stream().filter(ServerObserver::isHealthy).count() >= (isGuarded ? 2 : 1)
+    return members().filter(ServerObserver::isHealthy).count() >= (isGuarded ? 2 : 1)
         && !(isGuarded && isLinkBroken)
         && !isEntryLost;
   }

@@ -55,7 +55,26 @@ record Incident(Kind kind, Target target, Length length, int answerMillis) {
     /** After a failover, a replica is promoted by hand, and the monitor lines are changed to it. */
     MOVE_MASTER,
     /** A copy of the master's data and of a supervisor's state runs with a new monitor line. */
-    CLONE_MACHINE;
+    CLONE_MACHINE,
+    SENTINEL_FAILOVER,
+    /** The running supervisors get files without state, which name the target as the master. */
+    TEMPLATE,
+    /** SENTINEL FLUSHCONFIG on all supervisors. */
+    FLUSH_CONFIG,
+    /** SIGTERM for all supervisors, before any of them starts again. */
+    RESTART_TOGETHER,
+    RESTART_IN_TURN,
+    /** One replica, or without a target all of them, become a new group that takes writes. */
+    SPLIT_OFF;
+
+    /** Whether only procedures have it. */
+    boolean isProcedureStep() {
+      return switch (this) {
+        case SENTINEL_FAILOVER, TEMPLATE, FLUSH_CONFIG, SPLIT_OFF -> true;
+        case RESTART_TOGETHER, RESTART_IN_TURN -> true;
+        default -> false;
+      };
+    }
 
     /** Whether it sets up a new group. Such an incident is the only one of its scenario. */
     boolean isSetup() {
@@ -65,7 +84,7 @@ record Incident(Kind kind, Target target, Length length, int answerMillis) {
     boolean isRoutine() {
       return switch (this) {
         case REDEPLOY, RETURN_AS_MASTER, RESET, SECOND_ADDRESS, STOP_HOOK -> true;
-        default -> isSetup();
+        default -> isSetup() || isProcedureStep();
       };
     }
 
@@ -96,6 +115,10 @@ record Incident(Kind kind, Target target, Length length, int answerMillis) {
     REPLICA,
     /** The initial master, after it has been replaced. */
     FORMER_MASTER,
+    /** The initial master, whatever its role is now. */
+    FIRST_MASTER,
+    /** The master before the last failover. */
+    PREVIOUS_MASTER,
     /** The incident needs no target. */
     GROUP
   }
@@ -122,7 +145,9 @@ record Incident(Kind kind, Target target, Length length, int answerMillis) {
   @Override
   public String toString() {
     boolean isInstant =
-        kind == Kind.RESET || (kind.isRoleCommand() && kind != Kind.REPLICAOF_OUTSIDE);
+        kind == Kind.RESET
+            || kind.isProcedureStep()
+            || (kind.isRoleCommand() && kind != Kind.REPLICAOF_OUTSIDE);
     return ComparedScenario.label(kind)
         + (target == Target.GROUP ? "" : " " + ComparedScenario.label(target))
         + (isInstant ? "" : " (" + ComparedScenario.label(length) + ")")

@@ -30,6 +30,8 @@ final class IncidentInjector {
   private final Map<ComparedServer, Integer> stops = new HashMap<>();
 
   private boolean hasAnyEnded;
+  private ComparedServer lastMaster;
+  private Optional<ComparedServer> previousMaster = Optional.empty();
 
   /** When the master was told to replace its data by an import, by System.nanoTime. */
   Optional<Long> importNanos = Optional.empty();
@@ -39,6 +41,7 @@ final class IncidentInjector {
     this.clients = group.clients;
     this.clock = clock;
     this.routines = new RoutineInjector(group, clock);
+    this.lastMaster = group.servers.get(0);
   }
 
   boolean hasAnyEnded() {
@@ -48,11 +51,17 @@ final class IncidentInjector {
   /** Returns false if the group has no server to which the incident could happen. */
   boolean inject(Incident incident, ComparedServer master)
       throws IOException, InterruptedException {
+    if (!master.equals(lastMaster)) {
+      previousMaster = Optional.of(lastMaster);
+      lastMaster = master;
+    }
     Optional<ComparedServer> found =
         switch (incident.target()) {
           case MASTER, GROUP -> Optional.of(master);
           case REPLICA -> replicaOtherThan(master, master);
           case FORMER_MASTER -> Optional.of(group.servers.get(0)).filter(s -> !s.equals(master));
+          case FIRST_MASTER -> Optional.of(group.servers.get(0));
+          case PREVIOUS_MASTER -> previousMaster;
         };
     if (found.isEmpty() || found.get().isReplaced) {
       return false;
@@ -149,9 +158,35 @@ final class IncidentInjector {
         answer(incident);
         return routines.reset();
       }
+      case SENTINEL_FAILOVER -> {
+        return routines.requestFailover();
+      }
+      case TEMPLATE -> routines.writeTemplates(target);
+      case FLUSH_CONFIG -> {
+        return routines.flushConfig();
+      }
+      case RESTART_TOGETHER -> routines.restartTogether();
+      case RESTART_IN_TURN -> routines.restartInTurn();
+      case SPLIT_OFF -> {
+        return splitOff(
+            incident.target() == Target.GROUP
+                ? group.servers.stream().filter(server -> !server.equals(target)).toList()
+                : List.of(target));
+      }
       default -> throw new IllegalArgumentException(incident + " is not a routine");
     }
     return true;
+  }
+
+  /** The first node becomes the new group's master. */
+  private boolean splitOff(List<ComparedServer> nodes) throws IOException {
+    ComparedServer master = nodes.get(0);
+    if (!replicaOf(master, "NO", "ONE")) {
+      return false;
+    }
+    nodes.forEach(node -> node.isSplitOff = true);
+    GroupKeys.OUTSIDE.writeTo(clients, master.port);
+    return nodes.stream().skip(1).allMatch(node -> replicaOf(node, HOST, "" + master.port));
   }
 
   private boolean seedMaster(Incident incident, ComparedServer master)

@@ -5,6 +5,7 @@ import static io.sentinelha.group.LocalGroup.NAME;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.checker.compare.ScenarioClock.Step;
 import java.io.IOException;
+import java.util.List;
 
 /** Does what deployment tools, hooks and operators routinely do to a group. */
 final class RoutineInjector {
@@ -16,6 +17,11 @@ final class RoutineInjector {
 
   private static final int HOOK_POLLS = 20_000 / POLL_MILLIS;
   private static final int STRAY_WRITES = 30_000 / POLL_MILLIS;
+
+  /** Two hello periods, in which a restarted supervisor can learn from the others. */
+  private static final int TURN_MILLIS = 4_000;
+
+  private static final int SHUTDOWN_SECONDS = 30;
 
   private final ComparedGroup group;
   private final PortClients clients;
@@ -39,19 +45,57 @@ final class RoutineInjector {
     group.supervisors.get(0).resetFiles(ComparedGroup.ALIAS, master.port);
   }
 
+  void writeTemplates(ComparedServer named) throws IOException {
+    for (ComparedSupervisor supervisor : group.supervisors) {
+      supervisor.writeTemplate(ComparedGroup.HOST, named.port);
+    }
+  }
+
+  void restartTogether() throws IOException, InterruptedException {
+    restart(group.processes.supervisors());
+  }
+
+  void restartInTurn() {
+    long delay = 0;
+    for (ServerProcess supervisor : group.processes.supervisors()) {
+      clock.after(delay, () -> restart(List.of(supervisor)));
+      delay += TURN_MILLIS;
+    }
+  }
+
+  private void restart(List<ServerProcess> supervisors) throws IOException, InterruptedException {
+    clock.stoppedDuring(
+        () -> {
+          for (ServerProcess supervisor : supervisors) {
+            supervisor.terminate(SHUTDOWN_SECONDS);
+          }
+          group.startSupervisors();
+        });
+  }
+
   boolean reset() {
+    return sendToAll("1", "SENTINEL", "RESET", "*");
+  }
+
+  boolean flushConfig() {
+    return sendToAll("OK", "SENTINEL", "FLUSHCONFIG");
+  }
+
+  private boolean sendToAll(String expected, String... command) {
     boolean isAccepted = true;
     for (ServerProcess supervisor : group.processes.supervisors()) {
-      isAccepted &= clients.text(supervisor.port, "SENTINEL", "RESET", "*").equals("1");
+      isAccepted &= clients.text(supervisor.port, command).equals(expected);
     }
     return isAccepted;
   }
 
-  void requestFailover() {
+  /** Returns whether the supervisor accepted the command. */
+  boolean requestFailover() {
     var master = group.namedMaster();
     String reply = clients.text(firstSupervisor(), "SENTINEL", "FAILOVER", NAME);
     clock.log("SENTINEL FAILOVER: " + reply);
     master.ifPresent(server -> server.isDemotedByOperator |= reply.startsWith("OK"));
+    return reply.startsWith("OK");
   }
 
   /** Pauses the master, requests a failover, and stops it once another one is named. */

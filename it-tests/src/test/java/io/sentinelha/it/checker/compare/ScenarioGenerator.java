@@ -8,6 +8,7 @@ import static io.sentinelha.it.checker.compare.Incident.Target.GROUP;
 import static io.sentinelha.it.checker.compare.Incident.Target.MASTER;
 import static io.sentinelha.it.checker.compare.Incident.Target.REPLICA;
 
+import io.sentinelha.it.checker.compare.ComparedScenario.Deployment;
 import io.sentinelha.it.checker.compare.ComparedScenario.Persistence;
 import io.sentinelha.it.checker.compare.ComparedScenario.Sequel;
 import io.sentinelha.it.checker.compare.ComparedScenario.Stage;
@@ -20,7 +21,6 @@ import io.sentinelha.testkit.ServerBinary;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
@@ -59,11 +59,14 @@ final class ScenarioGenerator {
         new Topology(
             topology.binary(), 3, topology.persistence(), topology.delaysSync(), false, false);
     Incident incident = new Incident(pick(kinds(true)), MASTER, LONG);
-    return new ComparedScenario(seed, three, Workload.NO_WRITES, 2_000, incident, Optional.empty());
+    return new ComparedScenario(
+        seed, three, new Deployment(true, false), Workload.NO_WRITES, 2_000, incident, List.of());
   }
 
   private static Kind[] kinds(boolean isSetup) {
-    return Stream.of(Kind.values()).filter(kind -> kind.isSetup() == isSetup).toArray(Kind[]::new);
+    return Stream.of(Kind.values())
+        .filter(kind -> kind.isSetup() == isSetup && !kind.isProcedureStep())
+        .toArray(Kind[]::new);
   }
 
   private ComparedScenario scenario(long seed, int incidents) {
@@ -71,7 +74,7 @@ final class ScenarioGenerator {
     int firstDelay = pick(2_000, 2_000, NOTICED_MILLIS);
     if (incidents == 1) {
       return new ComparedScenario(
-          seed, topology, workload, firstDelay, incident(), Optional.empty());
+          seed, topology, Deployment.PLAIN, workload, firstDelay, incident(), List.of());
     }
     Incident first = random.nextInt(6) == 0 ? causeOfFullSync() : incident();
     Stage stage = stageOf(first);
@@ -83,7 +86,8 @@ final class ScenarioGenerator {
       }
     } while (!canFollow(first, stage, second) || lacksReplica(first, stage, second));
     Sequel sequel = new Sequel(stage, delay(first, stage), second);
-    return new ComparedScenario(seed, topology, workload, firstDelay, first, Optional.of(sequel));
+    return new ComparedScenario(
+        seed, topology, Deployment.PLAIN, workload, firstDelay, first, List.of(sequel));
   }
 
   private Incident incident() {

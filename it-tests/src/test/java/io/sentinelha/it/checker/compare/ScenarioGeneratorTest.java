@@ -17,12 +17,15 @@ import org.junit.jupiter.api.Test;
 @FirstTier
 final class ScenarioGeneratorTest {
 
+  private static final List<Kind> KINDS =
+      Stream.of(Kind.values()).filter(kind -> !kind.isProcedureStep()).toList();
+
   private static List<ComparedScenario> draw(int count) {
     return LongStream.rangeClosed(1, count).mapToObj(s -> ScenarioGenerator.draw(s, 2)).toList();
   }
 
   private static Stage stage(ComparedScenario scenario) {
-    return scenario.second().orElseThrow().stage();
+    return scenario.sequels().get(0).stage();
   }
 
   @Test
@@ -33,7 +36,7 @@ final class ScenarioGeneratorTest {
             .flatMap(scenario -> scenario.incidents().stream())
             .toList();
 
-    assertThat(all).hasSize(200).extracting(Incident::kind).contains(Kind.values());
+    assertThat(all).hasSize(200).extracting(Incident::kind).containsAll(KINDS);
     assertThat(all).anyMatch(incident -> incident.answerMillis() > 0);
   }
 
@@ -51,8 +54,10 @@ final class ScenarioGeneratorTest {
     assertThat(all).extracting(s -> s.topology().persistence()).contains(Persistence.values());
     assertThat(all).extracting(s -> s.topology().isGuarded()).contains(true, false);
     assertThat(all).extracting(ComparedScenario::workload).contains(Workload.values());
-    assertThat(all).extracting(ScenarioGeneratorTest::stage).contains(Stage.values());
-    List<Kind> combinable = Stream.of(Kind.values()).filter(kind -> !kind.isSetup()).toList();
+    assertThat(all)
+        .extracting(ScenarioGeneratorTest::stage)
+        .containsOnly(Stage.BEGUN, Stage.SWITCHED, Stage.FULL_SYNC, Stage.ENDED);
+    List<Kind> combinable = KINDS.stream().filter(kind -> !kind.isSetup()).toList();
     assertThat(all).extracting(s -> s.first().kind()).hasSameElementsAs(combinable);
     assertThat(all).extracting(s -> s.incidents().get(1).kind()).hasSameElementsAs(combinable);
   }

@@ -25,6 +25,7 @@ import java.util.function.BooleanSupplier;
 final class ScenarioRun {
 
   static final String STAGE_MISSED_IN_OUTAGE = "stage missed in an outage";
+  static final String FAILOVER_REFUSED = "SENTINEL FAILOVER was refused";
 
   private static final int POLL_MILLIS = 250;
   private static final int COUNTER_REFRESH_MILLIS = 500;
@@ -143,15 +144,28 @@ final class ScenarioRun {
   private void play(int limitMillis) throws IOException, InterruptedException {
     observe(scenario.firstDelayMillis(), () -> false);
     inject(scenario.first());
-    if (scenario.second().isPresent()) {
-      ComparedScenario.Sequel second = scenario.second().get();
-      if (!observe(STAGE_MILLIS, () -> isAt(second.stage()))) {
+    for (ComparedScenario.Sequel sequel : scenario.sequels()) {
+      if (!awaitStage(sequel.stage(), limitMillis)) {
         course.add(observer.isWritable() ? "stage missed" : STAGE_MISSED_IN_OUTAGE);
       }
-      observe(second.delayMillis(), () -> false);
-      inject(second.incident());
+      if (scenario.isProcedure() && !course.isEmpty()) {
+        course.add("given up after step " + incidentNanos.size());
+        break;
+      }
+      observe(sequel.delayMillis(), () -> false);
+      inject(sequel.incident());
     }
     observe(Integer.MAX_VALUE, () -> isSettled() || clock.idleMillis() > limitMillis);
+  }
+
+  /** A procedure waits until the group has had as long to recover as at the end of a run. */
+  private boolean awaitStage(ComparedScenario.Stage stage, int limitMillis)
+      throws IOException, InterruptedException {
+    if (!scenario.isProcedure()) {
+      return observe(STAGE_MILLIS, () -> isAt(stage));
+    }
+    observe(Integer.MAX_VALUE, () -> isAt(stage) || clock.idleMillis() > limitMillis);
+    return clock.idleMillis() <= limitMillis;
   }
 
   private void inject(Incident incident) throws IOException, InterruptedException {
@@ -160,7 +174,8 @@ final class ScenarioRun {
         0,
         () -> {
           if (!injector.inject(incident, observer.actingMaster())) {
-            course.add(incident + " was not possible");
+            boolean isFailover = incident.kind() == Incident.Kind.SENTINEL_FAILOVER;
+            course.add(isFailover ? FAILOVER_REFUSED : incident + " was not possible");
           }
         });
     clock.runDueSteps();
@@ -173,6 +188,11 @@ final class ScenarioRun {
       case SWITCHED -> !observer.failovers.isEmpty();
       case FULL_SYNC -> observer.isInFullSync();
       case ENDED -> injector.hasAnyEnded();
+      case SYNCED -> clock.idleMillis() > 0 && observer.isSynced();
+      case SETTLED ->
+          Math.min(clock.idleMillis(), observer.unchangedMillis()) > SETTLE_MILLIS
+              && observer.isSynced()
+              && group.isKnownToSupervisors(observer.master());
     };
   }
 
@@ -222,7 +242,7 @@ final class ScenarioRun {
     int most = Integer.MIN_VALUE;
     for (ComparedServer server : group.servers) {
       try {
-        if (server.isRunning()) {
+        if (server.isRunning() && !server.isSplitOff) {
           int missing = writer.isPresent() ? writer.get().missingOn(server.port).size() : 0;
           int score = keysOn(server) - missing;
           best = score > most ? Optional.of(server) : best;
