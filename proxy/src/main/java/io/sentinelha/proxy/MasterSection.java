@@ -1,6 +1,7 @@
 package io.sentinelha.proxy;
 
 import io.sentinelha.proxy.routing.HostPort;
+import io.sentinelha.resp.command.OnExecFailure;
 import io.sentinelha.resp.config.LongSetting;
 import io.sentinelha.resp.config.Setting;
 import io.sentinelha.resp.config.Settings;
@@ -36,8 +37,7 @@ final class MasterSection {
 
   private final TextSetting onFailure =
       settings.add(TextSetting.oneOf("on-failure", "error", "error", "disconnect"));
-  private final TextSetting onExecFailure =
-      settings.add(TextSetting.oneOf("on-exec-failure", "disconnect", "disconnect", "error"));
+  private final TextSetting onExecFailure = settings.add(OnExecFailure.setting());
   private final TextSetting sentinels =
       settings.add(TextSetting.words("sentinels", "", MasterSection::checked));
   private final TextSetting sentinelUser = settings.add(TextSetting.of("sentinel-user", ""));
@@ -121,8 +121,8 @@ final class MasterSection {
     return onFailure.value().equals("disconnect");
   }
 
-  boolean disconnectsOnFailedExec() {
-    return onExecFailure.value().equals("disconnect");
+  OnExecFailure onExecFailure() {
+    return OnExecFailure.of(onExecFailure);
   }
 
   boolean usesReplicas() {

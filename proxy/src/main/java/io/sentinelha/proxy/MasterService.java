@@ -85,7 +85,7 @@ final class MasterService {
             () -> holdMillis,
             () -> refusesClients ? SessionLimits.STANDBY : connectFailures.recentProblem(),
             section.disconnectsOnFailure(),
-            section.disconnectsOnFailedExec(),
+            section.onExecFailure(),
             config.queryBufferLimit.value(),
             resources.budget);
     this.scripts = new ScriptRegistry(config.scriptCacheSize.value());

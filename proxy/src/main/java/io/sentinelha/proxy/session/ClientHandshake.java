@@ -2,6 +2,7 @@ package io.sentinelha.proxy.session;
 
 import static io.sentinelha.proxy.session.CommandClassifier.keyword;
 
+import io.sentinelha.resp.command.OnExecFailure;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,10 @@ final class ClientHandshake {
   private static final List<String> MOVABLE_LIBRARIES =
       List.of("lettuce", "node-redis", POOLED_LIBRARY);
 
+  private static final int MAX_NAME_LENGTH = 64;
+
+  private String library = "";
+  private String multiSpelling = OnExecFailure.PHPREDIS_MULTI;
   private boolean pooled;
   private boolean movable;
   private boolean optedIn;
@@ -34,6 +39,9 @@ final class ClientHandshake {
   private boolean changedAfterUse;
 
   void onAnswered(CommandKind kind, @Nullable ExclusiveRequest request) {
+    if (kind == CommandKind.MULTI && request != null) { // The first one is exclusive.
+      multiSpelling = request.arguments().get(0);
+    }
     if (kind == CommandKind.NOTIFICATIONS) {
       optedIn = true;
     } else if (kind == CommandKind.SETTING
@@ -53,9 +61,20 @@ final class ClientHandshake {
   /** The name counts even if the server is too old to accept it. */
   private void onLibraryInfo(List<String> args) {
     if (keyword(args, 2).equals("lib-name")) {
-      pooled = keyword(args, 3).startsWith(POOLED_LIBRARY);
-      movable = MOVABLE_LIBRARIES.stream().anyMatch(keyword(args, 3)::startsWith);
+      String name = keyword(args, 3);
+      library = name.substring(0, Math.min(name.length(), MAX_NAME_LENGTH));
+      pooled = name.startsWith(POOLED_LIBRARY);
+      movable = MOVABLE_LIBRARIES.stream().anyMatch(name::startsWith);
     }
+  }
+
+  /** The library's name, or empty. As on a server, it outlasts RESET. */
+  String library() {
+    return library;
+  }
+
+  String multiSpelling() {
+    return multiSpelling;
   }
 
   /** Whether the client has named a library that may get MOVING. */

@@ -86,7 +86,7 @@ final class LocalResponder {
   private boolean beginsFailedTransaction(CommandKind next) {
     return next == CommandKind.MULTI
         && !session.transaction.isInUse()
-        && session.limits.disconnectsOn(CommandKind.EXEC);
+        && session.failures.disconnectsOn(CommandKind.EXEC);
   }
 
   /**
@@ -108,12 +108,15 @@ final class LocalResponder {
           case UNWATCH -> true;
           default -> open;
         };
-    if (succeeds) {
-      session.answer(open && kind.isQueued() ? ProxyReplies.QUEUED : ProxyReplies.OK);
+    boolean queued = open && kind.isQueued();
+    if (queued && session.failures.withholdsQueued()) {
+      session.replies.withholdQueued();
+    } else if (succeeds) {
+      session.answer(queued ? ProxyReplies.QUEUED : ProxyReplies.OK);
     } else {
       session.effects.count(incident);
-      if (kind.blocks() || session.limits.disconnectsOn(kind)) {
-        session.close();
+      if (kind.blocks() || session.failures.disconnectsOn(kind)) {
+        session.failures.disconnect(error);
         return;
       }
       session.answer(error);

@@ -152,7 +152,8 @@ final class ReplyMatcher {
         replacesExec ? session.transaction.hasFailed() : kind == CommandKind.EXEC && isError;
     if (isAborted
         && session.transaction.isClientBlameless()
-        && session.limits.disconnectsOn(CommandKind.EXEC)) {
+        && session.failures.disconnectsOn(CommandKind.EXEC)) {
+      replies.sendWithheld();
       session.abandon();
       return false;
     }
@@ -165,8 +166,8 @@ final class ReplyMatcher {
       }
       if (verdict == WriteGate.Verdict.UNCONFIRMED) {
         session.effects.count(Incident.NOT_REPLICATED);
-        if (session.limits.disconnectsOn(kind)) {
-          session.close();
+        if (session.failures.disconnectsOn(kind)) {
+          session.failures.disconnect(ProxyReplies.NOT_REPLICATED);
           return false;
         }
         replacement = ProxyReplies.NOT_REPLICATED;
@@ -190,6 +191,9 @@ final class ReplyMatcher {
     } else if (kind == CommandKind.EXEC && session.transaction.hasScansOrSettings()) {
       replies.passResults(
           forwards, session.transaction.queuedScans(), server.info.id(), tracker.resultListener());
+    } else if (forwards && !isError && !executed && session.failures.withholdsQueued()) {
+      replies.pass(false);
+      replies.withholdQueued();
     } else {
       replies.pass(forwards);
     }

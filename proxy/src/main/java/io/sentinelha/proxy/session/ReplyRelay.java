@@ -33,6 +33,7 @@ final class ReplyRelay {
   private boolean complete;
   private boolean streaming;
   private boolean forwarding;
+  private boolean withholdsQueued;
   private long scalarStart;
   private long scalarEnd;
 
@@ -82,7 +83,9 @@ final class ReplyRelay {
 
   /** Forwards or drops the current reply, including what is yet to arrive. */
   void pass(boolean forward) {
-    if (!forward) {
+    if (forward) {
+      sendWithheld();
+    } else {
       write();
       written = scanner.position();
     }
@@ -149,8 +152,26 @@ final class ReplyRelay {
 
   /** Sends a reply of the proxy's own, after those that were passed. */
   void inject(String reply) {
+    sendWithheld();
     write();
     effects.toClient(Unpooled.wrappedBuffer(reply.getBytes(StandardCharsets.ISO_8859_1)));
+  }
+
+  /** Owes the client a QUEUED, which is sent before anything else that it gets. */
+  void withholdQueued() {
+    withholdsQueued = true;
+  }
+
+  void sendWithheld() {
+    replaceWithheld(ProxyReplies.QUEUED);
+  }
+
+  /** Sends this in the place of the withheld QUEUED, if there is one. */
+  void replaceWithheld(String replies) {
+    if (withholdsQueued) {
+      withholdsQueued = false;
+      inject(replies);
+    }
   }
 
   void flush() {

@@ -17,6 +17,7 @@ final class SessionContext {
   final TransactionState transaction = new TransactionState();
   final UnwaitedWrites unwaited = new UnwaitedWrites();
   final ClientHandshake handshake = new ClientHandshake();
+  final FailureAnswers failures = new FailureAnswers(this);
   final MaintenanceNotices notices = new MaintenanceNotices(this);
 
   LinkState linkState = Unlinked.IDLE;
@@ -147,6 +148,10 @@ final class SessionContext {
     if (!isEnded()) {
       endedIdle = isIdle() && !isIn(ServerLink.Phase.PASSING_THROUGH);
       linkState = Unlinked.ENDED;
+      if (requests.inFlight() > 0) { // Behind a withheld QUEUED, that is the EXEC.
+        replies.replaceWithheld(ProxyReplies.OUTCOME_UNKNOWN.repeat(2));
+      }
+      replies.sendWithheld();
       requests.flush();
       requests.close();
       limits.budget().release(reservedStateBytes);

@@ -1,5 +1,6 @@
 package io.sentinelha.proxy.session;
 
+import io.sentinelha.resp.command.OnExecFailure;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -10,8 +11,7 @@ import java.util.function.Supplier;
  * @param connectProblem why attempts to connect have failed lately, for that error; or empty
  * @param disconnectsOnFailure whether a failed request ends the session instead of getting
  *     UNCONFIRMED or MASTERDOWN
- * @param disconnectsOnFailedExec the same for EXEC alone, in whose place phpredis overlooks an
- *     error
+ * @param onExecFailure what a failed EXEC gets otherwise
  * @param maxRequestBytes the most unsent bytes, and so the largest request; it also bounds the
  *     subscriptions and settings that are kept for replay
  * @param budget the memory that the large buffers of all sessions share
@@ -20,15 +20,10 @@ public record SessionLimits(
     LongSupplier holdMillis,
     Supplier<String> connectProblem,
     boolean disconnectsOnFailure,
-    boolean disconnectsOnFailedExec,
+    OnExecFailure onExecFailure,
     long maxRequestBytes,
     BufferBudget budget) {
 
   /** In place of a connect problem: the group is a standby, which has no master for clients. */
   public static final String STANDBY = "standby";
-
-  /** Whether the failure of such a request ends the session. */
-  boolean disconnectsOn(CommandKind failed) {
-    return disconnectsOnFailure || (disconnectsOnFailedExec && failed == CommandKind.EXEC);
-  }
 }

@@ -1,11 +1,13 @@
 package io.sentinelha.proxy.session;
 
+import static io.sentinelha.proxy.session.ProxyReplies.NOT_REPLICATED;
 import static io.sentinelha.proxy.session.ProxyReplies.OK;
 import static io.sentinelha.proxy.session.ProxyReplies.OUTCOME_UNKNOWN;
 import static io.sentinelha.proxy.session.ProxyReplies.QUEUED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.proxy.session.ServerInfo.Trait;
+import io.sentinelha.resp.command.OnExecFailure;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -90,14 +92,66 @@ final class FailedRequestTest {
     }
 
     @Test
-    void transactionInFlightIsDisconnectedWithOnlyItsExecUnanswered() {
+    void pipelinedTransactionInFlightGetsItsErrorEarlyAndIsDisconnected() {
       proxy.call("MULTI", "DISCARD");
       proxy.send("MULTI", "INCR a", "INCR b", "EXEC");
       proxy.crash();
 
-      assertThat(proxy.run()).isEqualTo(OK + QUEUED + QUEUED);
+      assertThat(proxy.run()).isEqualTo(OK + QUEUED + OUTCOME_UNKNOWN + OUTCOME_UNKNOWN);
       assertThat(proxy.closed).isTrue();
       assertThat(proxy.data).isEmpty();
+    }
+
+    @Test
+    void pipelinedTransactionThatTheServerDisconnectsGetsItsErrorEarly() {
+      proxy.traits.add(Trait.CONFIRMS_WRITES);
+      assertThat(proxy.call("MULTI", "INCR a", "EXEC")).isEqualTo(OK);
+      proxy.session.onServerLost(LinkLoss.DISMISSED);
+
+      assertThat(proxy.run()).isEqualTo(OUTCOME_UNKNOWN + OUTCOME_UNKNOWN);
+      assertThat(proxy.closed).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void lastQueuedOfAPipelinedTransactionWaitsForTheReplicas(boolean confirmed) {
+      proxy.traits.add(Trait.CONFIRMS_WRITES);
+      assertThat(proxy.call("MULTI", "INCR a", "INCR b", "EXEC")).isEqualTo(OK + QUEUED);
+      proxy.session.onConfirmed(confirmed);
+
+      assertThat(proxy.run())
+          .isEqualTo(confirmed ? QUEUED + "*2\r\n:1\r\n:1\r\n" : NOT_REPLICATED + NOT_REPLICATED);
+      assertThat(proxy.closed).isEqualTo(!confirmed);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+        strings = {
+          "CLIENT SETINFO LIB-NAME redis-py,MULTI",
+          "CLIENT SETINFO LIB-NAME redis-py,RESET,MULTI",
+          "HELLO 3,MULTI",
+          "multi"
+        })
+    void clientThatIsNotPhpredisGetsAnErrorAlsoAfterASwitch(String beginning) {
+      proxy.traits.add(Trait.CONFIRMS_WRITES);
+      proxy.call(beginning.split(","));
+      proxy.switchOver();
+      assertThat(proxy.call("INCR a", "EXEC")).isEqualTo(QUEUED);
+      proxy.session.onConfirmed(false);
+
+      assertThat(proxy.run()).isEqualTo(NOT_REPLICATED);
+      assertThat(proxy.closed).isFalse();
+    }
+
+    @Test
+    void nameCountsEvenIfTheServerRejectsIt() {
+      proxy.data.put("disabled CLIENT", 1);
+      proxy.call("CLIENT SETINFO LIB-NAME redis-py", "MULTI", "INCR a");
+      proxy.send("EXEC");
+      proxy.crash();
+
+      assertThat(proxy.run()).isEqualTo(OUTCOME_UNKNOWN);
+      assertThat(proxy.closed).isFalse();
     }
 
     @Test
@@ -115,14 +169,17 @@ final class FailedRequestTest {
       proxy.send("INCR b", "EXEC");
       proxy.session.failWaitingRequests();
 
-      assertThat(proxy.run()).isEqualTo((first.equals("MULTI") ? QUEUED : OK) + QUEUED);
+      assertThat(proxy.run())
+          .isEqualTo((first.equals("MULTI") ? QUEUED : OK) + ProxyReplies.NO_SERVER.repeat(2));
       assertThat(proxy.closed).isTrue();
     }
 
-    @Test
-    void unconfirmedTransactionIsDisconnected() {
+    @ParameterizedTest
+    @ValueSource(strings = {"HELLO 2", "CLIENT SETINFO LIB-NAME phpredis(laravel)"})
+    void unconfirmedTransactionThatHasWaitedForQueuedIsDisconnected(String greeting) {
       proxy.traits.add(Trait.CONFIRMS_WRITES);
-      assertThat(proxy.call("MULTI", "INCR a", "EXEC")).isEqualTo(OK + QUEUED);
+      proxy.call(greeting, "MULTI", "INCR a");
+      proxy.call("EXEC");
       proxy.session.onConfirmed(false);
 
       assertDisconnectedSilently(proxy);
@@ -182,13 +239,30 @@ final class FailedRequestTest {
       assertThat(proxy.run()).isEmpty();
       proxy.session.onConfirmed(false);
 
-      assertThat(proxy.run()).isEqualTo(ProxyReplies.NOT_REPLICATED);
+      assertThat(proxy.run()).isEqualTo(NOT_REPLICATED);
+    }
+  }
+
+  @Nested
+  final class WithOnExecFailureDisconnect {
+    private final SessionHarness proxy = new SessionHarness(false, OnExecFailure.DISCONNECT);
+
+    @ParameterizedTest
+    @ValueSource(strings = {"PING", "CLIENT SETINFO LIB-NAME redis-py"})
+    void transactionInFlightIsDisconnectedWithOnlyItsExecUnanswered(String greeting) {
+      proxy.call(greeting, "MULTI", "DISCARD");
+      proxy.send("MULTI", "INCR a", "INCR b", "EXEC");
+      proxy.crash();
+
+      assertThat(proxy.run()).isEqualTo(OK + QUEUED + QUEUED);
+      assertThat(proxy.closed).isTrue();
+      proxy.assertNoLeak();
     }
   }
 
   @Nested
   final class WithOnExecFailureError {
-    private final SessionHarness proxy = new SessionHarness(false, false);
+    private final SessionHarness proxy = new SessionHarness(false, OnExecFailure.ERROR);
 
     @AfterEach
     void buffersAreReleased() {
@@ -218,7 +292,7 @@ final class FailedRequestTest {
 
   @Nested
   final class WithOnFailureDisconnect {
-    private final SessionHarness proxy = new SessionHarness(true, false);
+    private final SessionHarness proxy = new SessionHarness(true, OnExecFailure.ERROR);
 
     @AfterEach
     void buffersAreReleased() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.sentinelha.resp.command.OnExecFailure;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -46,18 +47,13 @@ final class SessionHarness implements SessionEffects {
   private boolean unblocking;
 
   SessionHarness() {
-    this(false, true);
+    this(false, OnExecFailure.AUTO);
   }
 
-  SessionHarness(boolean disconnectsOnFailure, boolean disconnectsOnFailedExec) {
+  SessionHarness(boolean disconnectsOnFailure, OnExecFailure onExecFailure) {
     var limits =
         new SessionLimits(
-            () -> HOLD_MILLIS,
-            () -> "",
-            disconnectsOnFailure,
-            disconnectsOnFailedExec,
-            2 << 20,
-            budget);
+            () -> HOLD_MILLIS, () -> "", disconnectsOnFailure, onExecFailure, 2 << 20, budget);
     session = new ProxySession(this, limits, scripts, () -> CommandClassifier.DEFAULT);
   }
 

@@ -2,6 +2,7 @@ package io.sentinelha.proxy.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.resp.command.OnExecFailure;
 import io.sentinelha.testkit.Soak;
 import java.util.List;
 import java.util.Map;
@@ -122,21 +123,23 @@ final class SwitchAtEveryPointTest {
   @ParameterizedTest
   @MethodSource("conversations")
   void crashRepeatsNoWriteAndLosesNoneSilently(String conversation, int chunk) {
-    crashAtEveryStep(conversation, chunk, false);
-    crashAtEveryStep(conversation, chunk, true);
+    for (OnExecFailure onExecFailure : OnExecFailure.values()) {
+      crashAtEveryStep(conversation, chunk, onExecFailure);
+    }
   }
 
-  private static void crashAtEveryStep(String conversation, int chunk, boolean disconnectsAtExec) {
+  private static void crashAtEveryStep(
+      String conversation, int chunk, OnExecFailure onExecFailure) {
     Map<String, Integer> data = ModelServer.emptyData();
     String expected = direct(conversation, data);
     boolean interrupted = true;
     for (int at = 0; interrupted; at++) {
-      SessionHarness harness = new SessionHarness(false, disconnectsAtExec);
+      SessionHarness harness = new SessionHarness(false, onExecFailure);
       interrupted = play(harness, conversation, chunk, at, SessionHarness::crash);
       String replies = harness.run();
 
       assertThat(data).as("crash at step %d", at).containsAllEntriesOf(harness.data);
-      if (harness.closed && disconnectsAtExec) {
+      if (harness.closed && onExecFailure != OnExecFailure.ERROR) {
         assertThat(conversation).containsAnyOf("SUBSCRIBE", "MULTI");
       } else if (harness.closed) {
         assertThat(conversation).containsAnyOf("SUBSCRIBE", "MULTI,SELECT");

@@ -26,6 +26,9 @@ public final class DataSession implements ClientSession {
   /** Whether the open transaction had a write that the server could not take at the time. */
   public boolean hasRefusedWrite;
 
+  /** The last MULTI as the client has spelled it, which is a hint at its library. */
+  public String multiSpelling = "";
+
   public boolean watchedChanged;
 
   /** The sequence number of this client's last write to the AOF, for WAITAOF. */

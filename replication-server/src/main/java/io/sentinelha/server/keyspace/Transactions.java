@@ -14,13 +14,14 @@ import java.util.Set;
 /** Implements MULTI, EXEC, DISCARD and WATCH on top of each client's {@link DataSession}. */
 public record Transactions(CommandExecution executor, KeyLifecycle keys) {
 
-  public void begin(ServerClient client) {
-    DataSession session = DataSession.of(client);
+  public void begin(CommandCall call) {
+    DataSession session = DataSession.of(call.client());
     if (session.queue != null) {
       throw CommandError.of("ERR MULTI calls can not be nested");
     }
     session.queue = new ArrayList<>();
     session.queuedBytes = 0;
+    session.multiSpelling = call.args().text(0);
   }
 
   /** Drops the queued commands and the watched keys. */

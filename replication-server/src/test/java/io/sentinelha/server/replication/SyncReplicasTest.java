@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** With sync-replicas, the reply to a write waits for acknowledgements. */
 final class SyncReplicasTest {
@@ -118,21 +119,77 @@ final class SyncReplicasTest {
   }
 
   @Test
-  void unacknowledgedTransactionIsDisconnectedInThePlaceOfItsReply() throws Exception {
-    try (TestServer server = server("--sync-replicas-timeout", "1");
+  void onExecFailureDisconnectAppliesToEveryLibrary() throws Exception {
+    try (TestServer server =
+            server("--sync-replicas-timeout", "1", "--on-exec-failure", "disconnect");
         RawClient client = server.connect()) {
+      client.call("CLIENT", "SETINFO", "LIB-NAME", "redis-py");
       client.sendRaw("set a 1\r\nmulti\r\nincr a\r\nexec\r\nget a\r\n");
       assertThat(client.takeAll()).isEqualTo(UNCONFIRMED + "+OK\r\n+QUEUED\r\n");
       assertThat(server.line("get a")).as("it was applied").isEqualTo("$1\r\n2\r\n");
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "CLIENT SETINFO LIB-NAME redis-py,MULTI",
+        "CLIENT SETINFO LIB-NAME redis-py,RESET,MULTI",
+        "HELLO 3,MULTI",
+        "multi"
+      })
+  void clientThatIsNotPhpredisGetsAnErrorForItsTransaction(String beginning) throws Exception {
+    try (TestServer server = server("--sync-replicas-timeout", "1");
+        RawClient client = server.connect()) {
+      for (String command : beginning.split(",", -1)) {
+        client.call(command.split(" "));
+      }
+      client.sendRaw("INCR a\r\nEXEC\r\nQUIT\r\n");
+      assertThat(client.takeAll()).isEqualTo("+QUEUED\r\n" + UNCONFIRMED + "+OK\r\n");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"HELLO", "CLIENT SETINFO LIB-NAME phpredis(laravel)"})
+  void transactionThatHasWaitedForQueuedIsDisconnected(String greeting) throws Exception {
+    try (TestServer server = server("--sync-replicas-timeout", "1");
+        RawClient client = server.connect()) {
+      client.call(greeting.split(" "));
+      client.call("MULTI");
+      client.call("INCR", "a");
+      assertThat(client.send("EXEC").takeAll()).isEmpty();
+    }
+  }
+
   @Test
-  void demotionDisconnectsATransactionThatWaits() throws Exception {
+  void pipelinedTransactionGetsItsErrorEarlyAndIsDisconnected() throws Exception {
+    try (TestServer server = server("--sync-replicas-timeout", "1");
+        RawClient client = server.connect()) {
+      client.sendRaw("SET a 1\r\nMULTI\r\nINCR a\r\nINCR a\r\nEXEC\r\nGET a\r\n");
+      assertThat(client.takeAll())
+          .isEqualTo(UNCONFIRMED + "+OK\r\n+QUEUED\r\n" + UNCONFIRMED + UNCONFIRMED);
+    }
+  }
+
+  @Test
+  void confirmedPipelinedTransactionGetsAllItsReplies() throws Exception {
+    try (TestServer server = server("--sync-replicas-timeout", "600000");
+        RawClient client = server.connect();
+        WireReplica replica = new WireReplica(server.port())) {
+      join(replica);
+      client.sendRaw("MULTI\r\nINCR a\r\nEXEC\r\nQUIT\r\n");
+      assertThat(client.receive()).isEqualTo("+OK\r\n");
+      replica.send("REPLCONF ACK " + offset(server));
+      assertThat(client.takeAll()).isEqualTo("+QUEUED\r\n*1\r\n:1\r\n+OK\r\n");
+    }
+  }
+
+  @Test
+  void demotionFailsATransactionThatWaits() throws Exception {
     try (TestServer server = server("--sync-replicas-timeout", "600000");
         RawClient client = server.connect()) {
-      client.sendRaw("multi\r\nincr a\r\nexec\r\nreplicaof 127.0.0.1 1\r\n");
-      assertThat(client.takeAll()).isEqualTo("+OK\r\n+QUEUED\r\n");
+      client.sendRaw("MULTI\r\nINCR a\r\nEXEC\r\nREPLICAOF 127.0.0.1 1\r\n");
+      assertThat(client.takeAll()).matches("\\+OK\r\n(-UNCONFIRMED .*\r\n){2}");
     }
   }
 
@@ -142,12 +199,12 @@ final class SyncReplicasTest {
     try (TestServer server = server();
         RawClient early = server.connect();
         RawClient late = server.connect()) {
-      early.call("multi");
+      early.call("MULTI");
       early.call("incr", "a");
       server.line(change);
 
       assertThat(early.send("exec").takeAll()).isEmpty();
-      assertThat(late.sendRaw("multi\r\nincr a\r\nget a\r\nexec\r\nping\r\n").takeAll())
+      assertThat(late.sendRaw("MULTI\r\nincr a\r\nget a\r\nexec\r\nping\r\n").takeAll())
           .matches("\\+OK\r\n-" + refusal + " .*\r\n\\+QUEUED\r\n");
     }
   }
@@ -156,19 +213,19 @@ final class SyncReplicasTest {
   void otherTransactionsThatFailKeepTheirConnection() throws Exception {
     try (TestServer server = server("--min-replicas-to-write", "1");
         RawClient client = server.connect()) {
-      client.call("multi");
+      client.call("MULTI");
       client.call("incr", "a");
       assertThat(client.call("discard")).isEqualTo("+OK\r\n");
-      client.call("multi");
+      client.call("MULTI");
       client.call("get");
       assertThat(client.call("exec")).as("a wrong command").startsWith("-EXECABORT");
 
       server.line("CONFIG SET on-exec-failure error");
-      client.call("multi");
+      client.call("MULTI");
       client.call("incr", "a");
       assertThat(client.call("exec")).startsWith("-EXECABORT");
       server.line("CONFIG SET min-replicas-to-write 0 sync-replicas-timeout 1");
-      client.call("multi");
+      client.call("MULTI");
       client.call("incr", "a");
       assertThat(client.call("exec")).isEqualTo(UNCONFIRMED);
     }

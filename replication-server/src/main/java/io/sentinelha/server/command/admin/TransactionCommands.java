@@ -20,7 +20,7 @@ public final class TransactionCommands implements CommandFamily {
   }
 
   private static void multi(DataCall call) {
-    call.engine().transactions().begin(call.client());
+    call.engine().transactions().begin(call);
     call.reply().ok();
   }
 

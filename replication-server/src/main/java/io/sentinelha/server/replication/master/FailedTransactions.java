@@ -1,6 +1,9 @@
 package io.sentinelha.server.replication.master;
 
 import io.sentinelha.resp.CommandError;
+import io.sentinelha.resp.command.ClientLibrary;
+import io.sentinelha.resp.command.OnExecFailure;
+import io.sentinelha.resp.command.OnExecFailure.Answer;
 import io.sentinelha.resp.server.Command;
 import io.sentinelha.resp.server.LinkRole;
 import io.sentinelha.resp.server.ServerClient;
@@ -9,19 +12,23 @@ import io.sentinelha.server.keyspace.DataSession;
 import io.sentinelha.server.replication.stream.ReplicationSettings;
 import java.util.regex.Pattern;
 
-/**
- * Implements {@code on-exec-failure}. phpredis overlooks an error in the place of EXEC's reply, so
- * its application would take the transaction for confirmed. Every library notices a disconnect.
- */
+/** Applies {@link OnExecFailure} to transactions that are unconfirmed or refused. */
 record FailedTransactions(ReplicationSettings settings) {
 
   /** The errors of a server that takes no writes for now. Wrong commands keep their EXECABORT. */
   private static final Pattern UNAVAILABLE =
       Pattern.compile("(NOREPLICAS|READONLY|MASTERDOWN|LOADING) ");
 
-  /** Whether the client is disconnected if this request fails. */
-  boolean disconnectsOn(Command command) {
-    return isExec(command) && settings.onExecFailure.value().equals("disconnect");
+  /** What the client gets if this request fails. */
+  Answer answerFor(ServerClient client, Command command) {
+    if (!isExec(command)) {
+      return Answer.ERROR;
+    }
+    return OnExecFailure.of(settings.onExecFailure)
+        .answerFor(
+            ClientLibrary.of(client).name(),
+            client.protocol() == 3,
+            DataSession.of(client).multiSpelling);
   }
 
   void rejects(ServerClient client, Command command, CommandError refusal) {
@@ -39,7 +46,7 @@ record FailedTransactions(ReplicationSettings settings) {
 
   /** Only EXEC is left unanswered: a library would resend a write outside its transaction. */
   void begins(ServerClient client, Command command) {
-    if (DataSession.of(client).hasRefusedWrite && disconnectsOn(command)) {
+    if (DataSession.of(client).hasRefusedWrite && answerFor(client, command) != Answer.ERROR) {
       disconnect(client);
     }
   }

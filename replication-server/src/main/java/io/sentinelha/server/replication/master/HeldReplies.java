@@ -1,8 +1,11 @@
 package io.sentinelha.server.replication.master;
 
+import io.sentinelha.resp.command.OnExecFailure.Answer;
 import io.sentinelha.resp.server.ServerClient;
 import io.sentinelha.resp.server.loop.OutputGate;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 
 /**
  * Buffers one client's replies while they wait for replica acknowledgements. Replies after a held
@@ -11,6 +14,7 @@ import java.util.ArrayDeque;
 final class HeldReplies implements OutputGate {
 
   private static final byte[] EMPTY = new byte[0];
+  private static final byte[] QUEUED = "+QUEUED\r\n".getBytes(StandardCharsets.US_ASCII);
   private static final int MAX_HELD_BYTES = 16 << 20;
   private static final int RETAINED_BUFFER_BYTES = 64 << 10;
 
@@ -25,7 +29,7 @@ final class HeldReplies implements OutputGate {
     final long offset;
     final long deadlineMillis;
     final boolean isRead;
-    private final boolean disconnects;
+    private final Answer onError;
     private byte[] replacement = CONFIRMED;
     private boolean settled;
 
@@ -37,7 +41,7 @@ final class HeldReplies implements OutputGate {
       this.offset = offset;
       this.deadlineMillis = deadlineMillis;
       this.isRead = isRead;
-      this.disconnects = owner.disconnectsOnError;
+      this.onError = owner.onError;
     }
 
     HeldReplies owner() {
@@ -70,7 +74,7 @@ final class HeldReplies implements OutputGate {
 
   private long runningFrom;
   private long writtenBefore;
-  private boolean disconnectsOnError;
+  private Answer onError = Answer.ERROR;
 
   /** The client is being disconnected in the place of a reply, and gets no later one. */
   private boolean discards;
@@ -141,9 +145,9 @@ final class HeldReplies implements OutputGate {
     return end - start > MAX_HELD_BYTES;
   }
 
-  /** Begins a request, and says whether a disconnect takes the place of its error. */
-  void begin(boolean disconnects) {
-    disconnectsOnError = disconnects;
+  /** Begins a request, and says what the client gets if it fails. */
+  void begin(Answer answer) {
+    onError = answer;
     undecided = true;
     runningFrom = client.reply().written();
     writtenBefore = client.writeOffset();
@@ -169,6 +173,9 @@ final class HeldReplies implements OutputGate {
 
   /** Ends the current request, and holds its reply until the offset is confirmed. */
   Held hold(long offset, long deadlineMillis, boolean isRead) {
+    if (onError == Answer.EARLY_ERROR && !holdQueued()) {
+      onError = Answer.DISCONNECT;
+    }
     Held held =
         new Held(this, runningFrom, client.reply().written(), offset, deadlineMillis, isRead);
     boolean isFirst = waiting.isEmpty();
@@ -179,6 +186,21 @@ final class HeldReplies implements OutputGate {
       sendUpTo(held.from); // Earlier output need not wait.
     }
     return held;
+  }
+
+  /** Makes the QUEUED before the current reply a part of it, unless that has been sent. */
+  private boolean holdQueued() {
+    client.reply().drain();
+    long from = runningFrom - QUEUED.length;
+    if (from < first || discards || !hasReply()) {
+      return false;
+    }
+    int at = start + (int) (from - first);
+    boolean isQueued = Arrays.equals(bytes, at, at + QUEUED.length, QUEUED, 0, QUEUED.length);
+    if (isQueued) {
+      runningFrom = from;
+    }
+    return isQueued;
   }
 
   private void sendAll() {
@@ -205,7 +227,11 @@ final class HeldReplies implements OutputGate {
     for (; next != null && next.settled; next = waiting.peek()) {
       if (next.replacement.length > 0) {
         sendUpTo(next.from);
-        if (next.disconnects) {
+        if (next.onError == Answer.EARLY_ERROR) {
+          client.transport().write(next.replacement, 0, next.replacement.length);
+          client.transport().write(next.replacement, 0, next.replacement.length);
+        }
+        if (next.onError != Answer.ERROR) {
           disconnect();
           return;
         }

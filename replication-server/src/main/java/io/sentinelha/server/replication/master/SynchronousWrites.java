@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
+import io.sentinelha.resp.command.OnExecFailure.Answer;
 import io.sentinelha.resp.server.Command;
 import io.sentinelha.resp.server.LinkRole;
 import io.sentinelha.resp.server.ServerClient;
@@ -23,8 +24,7 @@ import java.util.Set;
  * Implements {@code sync-replicas}: holds the reply to a write until enough replicas have
  * acknowledged it. A write that changed nothing waits for the earlier write that its reply depends
  * on, and in a lossless group for a new acknowledgement. After a timeout the write stays applied,
- * and the client gets UNCONFIRMED, or a disconnect if it was {@link FailedTransactions a
- * transaction}.
+ * and the client gets UNCONFIRMED. {@link FailedTransactions A transaction} can get a disconnect.
  *
  * <p>Other requests wait only if {@link LinearizableReads} requires it, even if they are
  * propagated, so that a supervisor's PUBLISH and PING are never delayed.
@@ -197,7 +197,7 @@ public final class SynchronousWrites implements RequestInterceptor {
       }
       held = HeldReplies.of(client);
     }
-    held.begin(transactions.disconnectsOn(command));
+    held.begin(transactions.answerFor(client, command));
     mayWrite = false;
     dependsOnOffset = 0;
     mayBlock = command.has(CommandFlag.BLOCKING);
@@ -255,7 +255,7 @@ public final class SynchronousWrites implements RequestInterceptor {
       return;
     }
     HeldReplies held = HeldReplies.of(client);
-    held.begin(false);
+    held.begin(Answer.ERROR);
     writeReply.run();
     hold(held, acks.requestBeyond(history.offset()), true);
   }

@@ -1,0 +1,68 @@
+package io.sentinelha.resp.command;
+
+import io.sentinelha.resp.config.TextSetting;
+
+/**
+ * The directive {@code on-exec-failure}: how a client learns that its transaction has failed.
+ *
+ * <p>No single answer suits all libraries. phpredis overlooks an error in the place of EXEC's
+ * reply. After a disconnect, others such as redis-py and Redisson send the transaction again.
+ */
+public enum OnExecFailure {
+  /** An error, unless the client may be phpredis. */
+  AUTO,
+  DISCONNECT,
+  ERROR;
+
+  /** How phpredis spells the command. Many libraries send it in lower case. */
+  public static final String PHPREDIS_MULTI = "MULTI";
+
+  private static final String PHPREDIS = "phpredis";
+
+  /** What one client gets. */
+  public enum Answer {
+    ERROR,
+    DISCONNECT,
+
+    /**
+     * The error in the place of both the last QUEUED and EXEC's reply, and then a disconnect,
+     * because phpredis stops reading at the first of them.
+     *
+     * <p>A client that waits for each QUEUED before it sends EXEC gets only the disconnect. The
+     * libraries that resend a transaction have buffered it, and send it in one piece.
+     */
+    EARLY_ERROR
+  }
+
+  public static TextSetting setting() {
+    return TextSetting.oneOf("on-exec-failure", "auto", "auto", "disconnect", "error");
+  }
+
+  public static OnExecFailure of(TextSetting setting) {
+    return switch (setting.value()) {
+      case "disconnect" -> DISCONNECT;
+      case "error" -> ERROR;
+      default -> AUTO;
+    };
+  }
+
+  /**
+   * Chooses the answer by what the client has revealed.
+   *
+   * @param library its name from CLIENT SETINFO, or empty
+   * @param multi the command MULTI as the client has spelled it
+   */
+  public Answer answerFor(String library, boolean resp3, String multi) {
+    return switch (this) {
+      case DISCONNECT -> Answer.DISCONNECT;
+      case ERROR -> Answer.ERROR;
+      case AUTO -> mayBePhpredis(library, resp3, multi) ? Answer.EARLY_ERROR : Answer.ERROR;
+    };
+  }
+
+  private static boolean mayBePhpredis(String library, boolean resp3, String multi) {
+    return library.isEmpty()
+        ? !resp3 && multi.equals(PHPREDIS_MULTI)
+        : library.regionMatches(true, 0, PHPREDIS, 0, PHPREDIS.length());
+  }
+}
