@@ -167,6 +167,44 @@ final class RoutinesTest extends StockScenario {
     assertThat(world.allAgreeOn(master)).isTrue();
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aCommandStraightAfterASyncSucceeds(boolean isSwitchover) {
+    start(1, SETTINGS.withDownAfterMillis(30_000));
+    SimulatedDataServer replica = world.data(2);
+    world.configureReplication(60_000, 2_500, 1_000);
+    replica.kill();
+    replica.restart(StartupData.EMPTY);
+    world.runUntil("the replica is in sync", replica::isLinked, 10_000);
+
+    List<EngineReply> replies = new ArrayList<>();
+    world
+        .supervisor(1)
+        .ask(
+            id ->
+                isSwitchover
+                    ? new Event.Switchover(id, MASTER, Optional.of(replica.address), 5_000)
+                    : new Event.ForceFailover(id, MASTER),
+            replies::add);
+    world.run(FAILOVER_MILLIS);
+
+    assertThat(replies).containsExactly(EngineReply.OK);
+    assertThat(world.allAgreeOn(replica)).isTrue();
+  }
+
+  @Test
+  void aFailoverIsRefusedSoonIfTheOnlyReplicaHangs() {
+    start(1, SETTINGS.withDownAfterMillis(30_000));
+    world.data(2).pause();
+    world.run(6_000);
+
+    List<EngineReply> replies = new ArrayList<>();
+    world.supervisor(1).ask(id -> new Event.ForceFailover(id, MASTER), replies::add);
+    world.run(1_100);
+
+    assertThat(replies).singleElement().asString().contains("NOGOODSLAVE");
+  }
+
   /** Returns the first master of a pair, which is now the replica. */
   private SimulatedDataServer failOverOnce() {
     SimulatedDataServer first = start(1, SETTINGS);

@@ -12,9 +12,7 @@ public record ForcedFailover(EngineContext ctx, MonitoredMaster master) {
    * A coordinated one is aborted unless the master can pause writes and a replica gets them all.
    */
   public void begin(long requestId, boolean isCoordinated) {
-    boolean isRestorable =
-        !Fencing.changesViews(master) && new DemotedMaster(ctx, master).canBeForced();
-    if (new Assessor(ctx, master).bestIfForced().isEmpty() && !isRestorable) {
+    if (lacksReplica()) {
       ctx.refuse(requestId, "NOGOODSLAVE No suitable replica to promote");
     } else if (!isCoordinated) {
       new Candidacy(ctx, master).start(new FailoverReason.Forced());
@@ -27,5 +25,12 @@ public record ForcedFailover(EngineContext ctx, MonitoredMaster master) {
       new Candidacy(ctx, master).start(new FailoverReason.Coordinated(requestId));
     }
     master.scheduleEvaluation();
+  }
+
+  /** Whether the last INFO replies show no node that could be promoted. */
+  public boolean lacksReplica() {
+    boolean isRestorable =
+        !Fencing.changesViews(master) && new DemotedMaster(ctx, master).canBeForced();
+    return new Assessor(ctx, master).bestIfForced().isEmpty() && !isRestorable;
   }
 }

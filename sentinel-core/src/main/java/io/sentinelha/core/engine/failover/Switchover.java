@@ -106,6 +106,15 @@ public record Switchover(EngineContext ctx, MonitoredMaster master) {
     if (!master.node().info().hasOffset()) {
       return Optional.of(NO_OFFSET);
     }
+    return whyNoReplica(to);
+  }
+
+  /** Whether the last INFO replies show no replica for this request. */
+  public boolean lacksReplica(Event.Switchover request) {
+    return whyNoReplica(request.to().map(master.topology::canonicalAddress)).isPresent();
+  }
+
+  private Optional<String> whyNoReplica(Optional<Endpoint> to) {
     SelectionContext selection = Assessor.assess(ctx, master).selection();
     if (to.isEmpty()) {
       return Assessor.assess(ctx, master).best().isPresent()

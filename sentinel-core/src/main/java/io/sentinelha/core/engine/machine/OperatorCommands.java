@@ -19,14 +19,12 @@ import io.sentinelha.core.engine.account.FailoverRecorder;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.failover.FailoverAbort;
 import io.sentinelha.core.engine.failover.FailoverPauses;
-import io.sentinelha.core.engine.failover.ForcedFailover;
 import io.sentinelha.core.engine.failover.LeaderElection;
 import io.sentinelha.core.engine.failover.ProxyCoordinator;
 import io.sentinelha.core.engine.failover.RemovalHandler;
 import io.sentinelha.core.engine.failover.RemovalTracker;
 import io.sentinelha.core.engine.failover.RoleChange;
 import io.sentinelha.core.engine.failover.RoleRecords;
-import io.sentinelha.core.engine.failover.Switchover;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MasterRegistry;
 import io.sentinelha.core.engine.model.MonitoredMaster;
@@ -57,13 +55,11 @@ record OperatorCommands(EngineContext ctx, MasterRegistry registry) {
     } else if (event instanceof Event.Reset e) {
       reset(e);
     } else if (event instanceof Event.ForceFailover e) {
-      findIdle(e.requestId(), e.name())
-          .ifPresent(m -> new ForcedFailover(ctx, m).begin(e.requestId(), false));
+      failOver(e.requestId(), e.name(), e);
     } else if (event instanceof Event.HandOver e) {
-      findIdle(e.requestId(), e.name())
-          .ifPresent(m -> new ForcedFailover(ctx, m).begin(e.requestId(), true));
+      failOver(e.requestId(), e.name(), e);
     } else if (event instanceof Event.Switchover e) {
-      findIdle(e.requestId(), e.name()).ifPresent(m -> new Switchover(ctx, m).begin(e));
+      failOver(e.requestId(), e.name(), e);
     } else if (event instanceof Event.PauseFailovers e) {
       find(e.requestId(), e.name()).ifPresent(m -> new FailoverPauses(ctx, m).apply(e));
     } else if (event instanceof Event.RemoveNode e) {
@@ -151,6 +147,7 @@ record OperatorCommands(EngineContext ctx, MasterRegistry registry) {
           new FailoverAbort(ctx, p).cancel();
           new FailoverPauses(ctx, p).answer();
           new RemovalHandler(ctx, p).refuse(NO_SUCH_MASTER);
+          new FailoverCommands(ctx, p).refuseAll(NO_SUCH_MASTER);
           registry.remove(p);
           ctx.answerWhenSaved(command.requestId());
         });
@@ -257,21 +254,16 @@ record OperatorCommands(EngineContext ctx, MasterRegistry registry) {
     return nodes;
   }
 
+  private void failOver(long requestId, String name, Event command) {
+    find(requestId, name).ifPresent(m -> new FailoverCommands(ctx, m).execute(requestId, command));
+  }
+
   /** Finds a master that can be failed over now, or replies with an error. */
   private Optional<MonitoredMaster> findIdle(long requestId, String name) {
     Optional<MonitoredMaster> found = find(requestId, name);
-    if (found.isPresent() && !ctx.mayLead()) {
-      ctx.refuse(
-          requestId,
-          "NOQUORUM This supervisor cannot lead a failover: it is not a cluster member,"
-              + " or the member list is changing. See 'sentinel cluster status'");
-      return Optional.empty();
-    }
-    if (found.filter(MonitoredMaster::isBusy).isPresent()) {
-      ctx.refuse(requestId, "INPROG Failover already in progress");
-      return Optional.empty();
-    }
-    return found;
+    Optional<String> error = found.flatMap(m -> new FailoverCommands(ctx, m).busyError());
+    error.ifPresent(text -> ctx.refuse(requestId, text));
+    return found.filter(any -> error.isEmpty());
   }
 
   private void changeIdentity(Event.ChangeIdentity command) {

@@ -47,6 +47,7 @@ record RuleRunner(EngineContext ctx, MasterRegistry registry) {
     new RemovalTracker(ctx, master).run(registry);
     new RemovalHandler(ctx, master).run();
     new FailoverPauses(ctx, master).run();
+    new FailoverCommands(ctx, master).run();
     new ProxyCoordinator(ctx, master).beforeFailover();
     if (!ctx.tilt.isActive()) {
       new IsolatedMaster(ctx, master).run();

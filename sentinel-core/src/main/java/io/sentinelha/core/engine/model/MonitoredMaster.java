@@ -77,6 +77,8 @@ public final class MonitoredMaster extends Schedulable {
 
   public Optional<PendingReply> pauseReply = Optional.empty();
 
+  public final List<DeferredCommand> deferredCommands = new ArrayList<>();
+
   public FailbackState failback = FailbackState.NONE;
 
   /** When an operator last allowed a failover, by ending a pause or lowering the quorum. */

@@ -1,0 +1,77 @@
+package io.sentinelha.core.engine.machine;
+
+import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.Timings;
+import io.sentinelha.core.engine.context.EngineContext;
+import io.sentinelha.core.engine.failover.ForcedFailover;
+import io.sentinelha.core.engine.failover.Switchover;
+import io.sentinelha.core.engine.model.DataNode;
+import io.sentinelha.core.engine.model.DeferredCommand;
+import io.sentinelha.core.engine.model.MonitoredMaster;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Admits SENTINEL FAILOVER and SWITCHOVER. A script sends them as soon as a replica reports that it
+ * is in sync, so a refusal for lack of a replica rests on INFO replies from after the command.
+ */
+record FailoverCommands(EngineContext ctx, MonitoredMaster master) {
+
+  void execute(long requestId, Event command) {
+    if (busyError().isPresent() || !lacksReplica(command)) {
+      begin(requestId, command);
+      return;
+    }
+    master.deferredCommands.add(new DeferredCommand(requestId, command, ctx.now));
+    master.nodes().stream().filter(node -> node.link.canSend(1)).forEach(DataNode::requestInfo);
+    master.scheduleEvaluation();
+  }
+
+  /** Starts or refuses the commands that need wait no longer. */
+  void run() {
+    for (DeferredCommand deferred : List.copyOf(master.deferredCommands)) {
+      if (master.nodes().stream().noneMatch(node -> owesInfo(node, deferred.since()))
+          || !lacksReplica(deferred.command())
+          || ctx.isDue(deferred.since() + Timings.WATCH_POLL)) {
+        master.deferredCommands.remove(deferred);
+        begin(deferred.requestId(), deferred.command());
+      }
+    }
+  }
+
+  void refuseAll(String error) {
+    master.deferredCommands.forEach(deferred -> ctx.refuse(deferred.requestId(), error));
+    master.deferredCommands.clear();
+  }
+
+  /** Why this supervisor cannot start an election for an operator now. */
+  Optional<String> busyError() {
+    if (!ctx.mayLead()) {
+      return Optional.of(
+          "NOQUORUM This supervisor cannot lead a failover: it is not a cluster member,"
+              + " or the member list is changing. See 'sentinel cluster status'");
+    }
+    return master.isBusy() ? Optional.of("INPROG Failover already in progress") : Optional.empty();
+  }
+
+  private static boolean owesInfo(DataNode node, long since) {
+    return !node.isDown() && (node.isInfoPending() || node.info().receivedAt() < since);
+  }
+
+  private boolean lacksReplica(Event command) {
+    return command instanceof Event.Switchover request
+        ? new Switchover(ctx, master).lacksReplica(request)
+        : new ForcedFailover(ctx, master).lacksReplica();
+  }
+
+  private void begin(long requestId, Event command) {
+    Optional<String> error = busyError();
+    if (error.isPresent()) {
+      ctx.refuse(requestId, error.get());
+    } else if (command instanceof Event.Switchover request) {
+      new Switchover(ctx, master).begin(request);
+    } else {
+      new ForcedFailover(ctx, master).begin(requestId, command instanceof Event.HandOver);
+    }
+  }
+}
