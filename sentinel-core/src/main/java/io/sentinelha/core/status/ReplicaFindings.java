@@ -146,6 +146,9 @@ final class ReplicaFindings {
     Endpoint at = replica.address();
     Endpoint master = facts.master().address();
     String text = at + " is not made a replica: " + reason.text();
+    if (reason == LeftAlone.SPLIT_OFF) {
+      return FindingCode.LEFT_ALONE.warning(text, "wait until the master is healthy or replaced");
+    }
     if (facts.master().standby().isStandby() && reason != LeftAlone.UNRELATED) {
       return FindingCode.LEFT_ALONE.warning(
           text,

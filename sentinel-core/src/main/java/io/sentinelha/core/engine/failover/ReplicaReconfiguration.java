@@ -15,6 +15,7 @@ import io.sentinelha.core.engine.model.FailoverReason;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.NodeTask.Reconfiguration;
 import io.sentinelha.core.engine.model.PeerState;
+import io.sentinelha.core.engine.model.ReleasedNodes;
 
 /** The last stage of a failover: makes the other nodes replicas of the new master. */
 public record ReplicaReconfiguration(EngineContext ctx, MonitoredMaster master) {
@@ -182,7 +183,8 @@ public record ReplicaReconfiguration(EngineContext ctx, MonitoredMaster master) 
 
   private boolean isComplete(Reconfiguring stage) {
     return master.replicas().stream()
-        .filter(r -> !r.isDown() && isToFollow(r, stage))
+        .filter(r -> !r.isDown() && r != stage.promoted())
+        .filter(r -> isToFollow(r, stage) || new ReleasedNodes(ctx, master).isUnread(r))
         .allMatch(r -> r.task.reconfiguration == Reconfiguration.DONE);
   }
 

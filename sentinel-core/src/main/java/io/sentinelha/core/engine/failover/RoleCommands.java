@@ -10,6 +10,7 @@ import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover.AwaitingPromotion;
 import io.sentinelha.core.engine.model.MonitoredMaster;
+import io.sentinelha.core.engine.model.ReleasedNodes;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -30,6 +31,9 @@ public record RoleCommands(EngineContext ctx, MonitoredMaster master) {
     if (master.topology.isUnrelated(node)) {
       return Optional.of(LeftAlone.UNRELATED);
     }
+    if (new ReleasedNodes(ctx, master).isSplitOff(node)) {
+      return Optional.of(LeftAlone.SPLIT_OFF);
+    }
     return node.holdsOnlyCopyFor(target) ? Optional.of(LeftAlone.ONLY_COPY) : Optional.empty();
   }
 
@@ -39,7 +43,9 @@ public record RoleCommands(EngineContext ctx, MonitoredMaster master) {
    */
   boolean maySync(DataNode node, DataNode target) {
     boolean isUndecided =
-        node.data().keys().isEmpty() && target.data().wasEmptied() && !Fencing.changesViews(master);
+        !Fencing.changesViews(master)
+            && ((node.data().keys().isEmpty() && target.data().wasEmptied())
+                || new ReleasedNodes(ctx, master).isUnread(node));
     return !isUndecided && !answersWithError(node) && whyLeftAlone(node, target).isEmpty();
   }
 

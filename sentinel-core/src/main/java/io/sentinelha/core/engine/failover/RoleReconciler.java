@@ -67,7 +67,11 @@ public record RoleReconciler(EngineContext ctx, MonitoredMaster master) {
       String reason = " reason=" + TextValidator.quoted(leftAlone.orElseThrow().text());
       master.events.publish(EventName.SLAVE_LEFT_ALONE, node, reason);
     }
-    if (!isMaster || master.topology.isUnrelated(node) || master.isDetached(node)) {
+    boolean isOutside =
+        master.topology.isUnrelated(node)
+            || master.isDetached(node)
+            || leftAlone.equals(Optional.of(LeftAlone.SPLIT_OFF));
+    if (!isMaster || isOutside) {
       resume(node);
     }
     if (!isMaster
@@ -75,7 +79,7 @@ public record RoleReconciler(EngineContext ctx, MonitoredMaster master) {
             || node.followsMaster()
             || new RedisFences(ctx, master).holds(node))) {
       node.roleRetry.reset();
-    } else if (master.isIdle() && !master.topology.isUnrelated(node) && !master.isDetached(node)) {
+    } else if (master.isIdle() && !isOutside) {
       if (!isMaster) {
         correct(node, isAstray(node), EventName.FIX_SLAVE_CONFIG);
       } else if (!node.task.beingPromoted && master.nodes().stream().noneMatch(node::isAliasOf)) {

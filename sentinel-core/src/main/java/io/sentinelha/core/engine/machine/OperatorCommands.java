@@ -10,10 +10,8 @@ import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.HostName;
 import io.sentinelha.core.engine.PrimarySettings;
-import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.SettingOptions;
 import io.sentinelha.core.engine.TextValidator;
-import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.engine.account.FailoverRecorder;
 import io.sentinelha.core.engine.context.EngineContext;
@@ -29,8 +27,8 @@ import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MasterRegistry;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.PeerSupervisor;
+import io.sentinelha.core.engine.model.ReleasedNodes;
 import io.sentinelha.quorum.Epoch;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -221,37 +219,11 @@ record OperatorCommands(EngineContext ctx, MasterRegistry registry) {
     }
   }
 
-  /**
-   * Only the master can list its replicas again, so those that may replace it are not forgotten.
-   * Nor does it list a replica that a failover has yet to reconfigure.
-   */
   private void forget(MonitoredMaster master) {
-    DataNode current = master.current();
-    boolean canList =
-        master.isIdle()
-            && !current.isDown()
-            && !current.link.isRefused()
-            && current.link.silence(ctx.now) <= Timings.WATCH_POLL
-            && current.role.reported == Role.PRIMARY;
-    if (canList || master.replicas().stream().noneMatch(DataNode::isReachable)) {
+    if (new ReleasedNodes(ctx, master).releaseAll()) {
       List.copyOf(master.peerStates()).forEach(state -> registry.removePeer(master, state));
-      List<Endpoint> kept = leftBehind(master);
       master.reset();
-      kept.forEach(master::addReplica);
     }
-  }
-
-  /** The running replicas that replicate from another node than the master, and those nodes. */
-  private static List<Endpoint> leftBehind(MonitoredMaster master) {
-    List<Endpoint> nodes = new ArrayList<>();
-    for (DataNode replica : master.replicas()) {
-      Optional<DataNode> source = master.topology.upstream(replica);
-      if (replica.isReachable() && source.isPresent() && source.get() != master.node()) {
-        nodes.add(replica.address);
-        nodes.add(source.get().address);
-      }
-    }
-    return nodes;
   }
 
   private void failOver(long requestId, String name, Event command) {

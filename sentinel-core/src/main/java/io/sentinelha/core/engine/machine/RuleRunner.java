@@ -24,6 +24,7 @@ import io.sentinelha.core.engine.failover.WritePause;
 import io.sentinelha.core.engine.model.MasterRegistry;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.PeerSupervisor;
+import io.sentinelha.core.engine.model.ReleasedNodes;
 import io.sentinelha.core.engine.watch.DownDetection;
 import io.sentinelha.core.engine.watch.GuardEnforcer;
 import io.sentinelha.core.engine.watch.Heartbeats;
@@ -46,6 +47,7 @@ record RuleRunner(EngineContext ctx, MasterRegistry registry) {
     new FailoverAbort(ctx, master).reportInterruption();
     new RemovalTracker(ctx, master).run(registry);
     new RemovalHandler(ctx, master).run();
+    new ReleasedNodes(ctx, master).run();
     new FailoverPauses(ctx, master).run();
     new FailoverCommands(ctx, master).run();
     new ProxyCoordinator(ctx, master).beforeFailover();

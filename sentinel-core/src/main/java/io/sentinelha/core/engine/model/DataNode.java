@@ -72,6 +72,12 @@ public final class DataNode {
   /** Whether it had data when the master was seen to start empty, and has not synced since. */
   boolean holdsOnlyCopy;
 
+  /**
+   * When SENTINEL RESET asked to forget it, if a failover may still need it; otherwise {@link
+   * EngineTime#NEVER}.
+   */
+  long releasedAt = EngineTime.NEVER;
+
   /** Whether it was last seen as an empty replica, but had synced by the time of its promotion. */
   private boolean hasSyncedUnseen;
 

@@ -391,7 +391,8 @@ public final class MonitoredMaster extends Schedulable {
   /** SENTINEL RESET: forgets the replicas, the down state, the failover and the backoff. */
   public void reset() {
     observer.close("an operator ran SENTINEL RESET");
-    topology.reset(address()); // Keep the address that clients were given.
+    // Keep the address that clients were given.
+    topology.reset(address(), new ReleasedNodes(ctx, this).needed());
     ignoredHellos.clear();
     resetFailureState();
     scheduleSave();
@@ -509,6 +510,9 @@ public final class MonitoredMaster extends Schedulable {
     Endpoint address = address();
     List<Endpoint> others = new ArrayList<>();
     for (DataNode replica : replicas()) {
+      if (new ReleasedNodes(ctx, this).isSplitOff(replica)) {
+        continue; // After a restart, nothing would keep it from being erased.
+      }
       // The promoted replica is the master already, and the former master will be its replica.
       others.add(replica.address.equals(address) ? node().address : replica.address);
     }

@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -180,7 +181,7 @@ public final class Topology {
   }
 
   /** Follows a node's masters within the group. In a cycle, the result is one of its replicas. */
-  private DataNode lastInChain(DataNode start) {
+  DataNode lastInChain(DataNode start) {
     DataNode node = start;
     for (int i = 0; i <= replicas.size() && node.info().isReplica(); i++) {
       node = upstream(node).orElse(node);
@@ -390,10 +391,10 @@ public final class Topology {
     index.remove(group);
   }
 
-  /** Forgets all nodes, and starts again with a master. */
-  void reset(Endpoint address) {
-    dropAll();
-    replicas.clear();
+  /** Forgets all nodes but these replicas, and starts again with a master. */
+  void reset(Endpoint address, Set<DataNode> kept) {
+    nodes().stream().filter(node -> !kept.contains(node)).forEach(this::drop);
+    replicas.values().retainAll(kept);
     group.master = address;
     master = create(address, Role.PRIMARY);
   }
@@ -409,6 +410,7 @@ public final class Topology {
         .filter(node -> node != next)
         .forEach(node -> node.holdsOnlyCopy = node.holdsOnlyCopyFor(next));
     next.holdsOnlyCopy = false;
+    next.releasedAt = EngineTime.NEVER;
     master = next;
     group.master = to;
     replicas.remove(to);

@@ -1,0 +1,97 @@
+package io.sentinelha.core.engine.model;
+
+import io.sentinelha.core.engine.Role;
+import io.sentinelha.core.engine.Timings;
+import io.sentinelha.core.engine.context.EngineContext;
+import io.sentinelha.core.engine.context.EngineTime;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The replicas that SENTINEL RESET has asked to forget. Only a healthy master can list its replicas
+ * again, so they are kept while a failover may need them. A node that an operator has split off is
+ * not erased in that time.
+ */
+public record ReleasedNodes(EngineContext ctx, MonitoredMaster master) {
+
+  /** Releases every replica, and returns whether the group can be discovered again now. */
+  public boolean releaseAll() {
+    for (DataNode replica : master.replicas()) {
+      replica.releasedAt = ctx.now;
+      replica.scheduleInfo();
+    }
+    master.scheduleSave();
+    return canMasterList() || master.replicas().stream().noneMatch(DataNode::isReachable);
+  }
+
+  /** Completes a reset that had to keep nodes. */
+  public void run() {
+    if (master.replicas().stream().noneMatch(ReleasedNodes::isReleased) || !canMasterList()) {
+      return;
+    }
+    Set<DataNode> needed = needed();
+    for (DataNode replica : List.copyOf(master.replicas())) {
+      if (!isReleased(replica) || needed.contains(replica) || isUnread(replica)) {
+        continue;
+      }
+      if (replica.isReachable() && replica.isReplicaOfMaster()) {
+        replica.releasedAt = EngineTime.NEVER;
+        master.scheduleSave();
+      } else {
+        master.removeReplica(replica);
+      }
+    }
+  }
+
+  /** Whether it is a master of its own, or replicates from one, or from outside the group. */
+  public boolean isSplitOff(DataNode node) {
+    if (!isReleased(node) || node.info().receivedAt() == EngineTime.NEVER) {
+      return false;
+    }
+    DataNode root = master.topology.lastInChain(node);
+    if (!isReleased(root) || root == master.current() || root.task.beingPromoted) {
+      return false;
+    }
+    return root.info().isReplica()
+        ? root.info().replicationUp() && master.topology.upstream(root).isEmpty()
+        : root == node || root.isReachable();
+  }
+
+  /**
+   * The replicas that the last failover has yet to reconfigure, which the master cannot list, and
+   * their sources, by which they are known not to be split off.
+   */
+  Set<DataNode> needed() {
+    Set<DataNode> needed = new HashSet<>();
+    for (DataNode replica : master.replicas()) {
+      if (replica.awaitsRepointing()
+          && replica.isReachable()
+          && replica.info().isReplica()
+          && !replica.followsMaster()
+          && !isSplitOff(replica)) {
+        needed.add(replica);
+        master.topology.upstream(replica).ifPresent(needed::add);
+      }
+    }
+    return needed;
+  }
+
+  private boolean canMasterList() {
+    DataNode current = master.current();
+    return master.isIdle()
+        && !current.isDown()
+        && !current.link.isRefused()
+        && current.link.silence(ctx.now) <= Timings.WATCH_POLL
+        && current.role.reported == Role.PRIMARY;
+  }
+
+  /** Whether it owes an INFO since the reset. The operator may have split it off just before. */
+  public boolean isUnread(DataNode node) {
+    return node.isReachable() && node.info().receivedAt() < node.releasedAt;
+  }
+
+  private static boolean isReleased(DataNode node) {
+    return node.releasedAt != EngineTime.NEVER;
+  }
+}
