@@ -110,7 +110,10 @@ public final class ConfigFile {
         !loaded.saved().isEmpty()
             && !loaded
                 .saved()
-                .equals(StateFileDiff.between(read.state(), server, configured, known));
+                .equals(
+                    toStore(
+                        StateFileDiff.between(read.state(), server, configured, known),
+                        read.state()));
   }
 
   /**
@@ -411,7 +414,8 @@ public final class ConfigFile {
     requireReadable(file, reread, stateFile, wanted);
 
     // Write the state file first: a value must be durable there before it leaves the main file.
-    writeStateFile(stateFile);
+    StateFileContent stored = toStore(stateFile, wanted.state());
+    writeStateFile(stored);
     if (!sources.isReadOnly()) {
       disk.replace(file, ConfigLines.toBytes(next));
       lines = next;
@@ -426,9 +430,14 @@ public final class ConfigFile {
     written = inNext;
     running = now;
     edits = kept;
-    if (stateFile.isEmpty()) {
+    if (stored.isEmpty()) {
       new AtomicFile(sources.files(), sources.stateFile()).delete();
     }
+  }
+
+  /** The differences from the configuration, and what the next start needs to judge an edit. */
+  private StateFileContent toStore(StateFileContent differences, DurableState state) {
+    return sources.isReadOnly() ? KnownNodes.addTo(differences, state) : differences;
   }
 
   /** The invalid lines, and the options that an invalid {@code monitor} line leaves without use. */

@@ -41,11 +41,11 @@ record OperatorEdits(Set<Slot> slots) {
     if (!isValid) {
       edited.removeIf(slot -> after.value(slot).isEmpty());
     }
-    if (after.value(ID).isEmpty()) {
-      // A template has replaced the file. It says nothing about what the supervisor has learned.
-      edited.removeIf(
-          slot -> slot.equals(ID) || SupersededState.DISCOVERED.contains(slot.directive()));
-    }
+    // A template lacks what the supervisor has learned, which is no order to forget it.
+    edited.removeIf(
+        slot ->
+            (slot.equals(ID) || KnownNodes.DIRECTIVES.contains(slot.directive()))
+                && before.value(slot).containsAll(after.value(slot)));
     edited.addAll(slots);
     return new OperatorEdits(edited);
   }
@@ -133,8 +133,8 @@ record OperatorEdits(Set<Slot> slots) {
         group.configEpoch(),
         running.leaderEpoch().max(file.leaderEpoch()),
         draft.build(ParsedConfig.NO_ID).settings(),
-        (has("known-replica", name) ? file : group).replicas(),
-        (has("known-sentinel", name) ? file : running).peers(),
+        has("known-replica", name) ? KnownNodes.replicas(group, file) : group.replicas(),
+        has("known-sentinel", name) ? KnownNodes.peers(running, file) : running.peers(),
         running.pause(),
         running.removals(),
         running.view(),

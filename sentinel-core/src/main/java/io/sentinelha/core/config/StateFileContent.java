@@ -58,6 +58,10 @@ record StateFileContent(
     return Collections.unmodifiableMap(new LinkedHashMap<>(map));
   }
 
+  StateFileContent withMasters(Map<String, Map<String, Replacement>> others) {
+    return new StateFileContent(server, sentinel, others, removed, views, roles, requirePassHash);
+  }
+
   boolean isEmpty() {
     return equals(EMPTY);
   }

@@ -104,7 +104,7 @@ final class StateFileDiff {
             .ifPresent(r -> values.put(directive.name(), r));
       }
     }
-    if (SupersededState.DISCOVERED.stream().anyMatch(values::containsKey)) {
+    if (KnownNodes.DIRECTIVES.stream().anyMatch(values::containsKey)) {
       // The next start must be able to tell whether they were found through the same line.
       List<List<String>> line =
           MasterDraft.render(Directives.master(Directive.MONITOR).orElseThrow(), base);

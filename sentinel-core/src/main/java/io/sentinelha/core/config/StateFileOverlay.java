@@ -145,6 +145,11 @@ final class StateFileOverlay {
       return;
     }
     boolean expected = same(directive.shape(), configured, replacement.over());
+    if (!expected && KnownNodes.DIRECTIVES.contains(directive.name())) {
+      List<List<String>> merged = KnownNodes.lines(replacement, configured);
+      attempt(directive, master, () -> replace(directive, draft, merged));
+      return;
+    }
     if (!raises && !expected) {
       warnOverridden(directive.name(), master);
     }

@@ -9,7 +9,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Removes from a state file what belongs to a {@code monitor} address or a {@code requirepass} that
@@ -17,9 +16,6 @@ import java.util.Set;
  * only with itself, but these two lines also decide whether other saved directives still hold.
  */
 final class SupersededState {
-
-  /** What a supervisor finds through the address in a {@code monitor} line. */
-  static final Set<String> DISCOVERED = Set.of("known-replica", "known-sentinel");
 
   private static final String DEFAULT_USER = "default";
 
@@ -70,7 +66,7 @@ final class SupersededState {
       return;
     }
     Map<String, Replacement> left = new LinkedHashMap<>(saved);
-    left.keySet().removeAll(DISCOVERED);
+    left.keySet().removeAll(KnownNodes.DIRECTIVES);
     // With the saved epoch, this supervisor and peers that name another master would never agree.
     left.remove("config-epoch");
     left.put(

@@ -128,11 +128,23 @@ class OperatorEditsTest {
   }
 
   @Test
-  void aPeerThatWasDeletedInPlaceStaysAway() throws Exception {
-    Primary orders = orders(saveAfter(home.text(MAIN).replaceAll(".*known-sentinel.*\n", "")));
+  void aTemplateWithAFixedIdGetsTheKnownNodesBack() throws Exception {
+    assertThat(saveAfter("sentinel myid " + ID + "\n" + ORDERS)).isEqualTo(running);
+  }
 
-    assertThat(orders.peers()).isEmpty();
-    assertThat(orders.replicas()).containsExactly(REPLICA);
+  @Test
+  void aTemplateAddsItsOwnNodesToTheKnownOnes() throws Exception {
+    String nodes =
+        """
+        sentinel known-replica orders 127.0.0.1 7
+        sentinel known-sentinel orders 127.0.0.1 3 earlier
+        sentinel known-sentinel orders 127.0.0.1 8 added
+        """;
+
+    Primary orders = orders(saveAfter(ORDERS + nodes));
+
+    assertThat(orders.replicas()).extracting(Endpoint::port).containsExactlyInAnyOrder(2, 7);
+    assertThat(orders.peers()).extracting(Peer::runId).containsExactly("peer", "added");
   }
 
   @Test

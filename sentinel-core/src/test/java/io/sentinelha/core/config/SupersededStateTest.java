@@ -88,6 +88,32 @@ class SupersededStateTest {
     assertThat(file.isStateFileOutdated()).isEqualTo(port == 2);
   }
 
+  @Test
+  void aTemplateTakesNothingAwayFromAFileThatRedisSentinelHadWritten() throws Exception {
+    ConfigFile migrated =
+        start(
+            monitor(2)
+                + """
+                sentinel config-epoch orders 4
+                sentinel known-replica orders 127.0.0.1 1
+                sentinel known-sentinel orders 127.0.0.1 26379 peer
+                """);
+    DurableState saved = migrated.config().state();
+    assertThat(migrated.save(saved).isSaved()).isTrue();
+
+    assertThat(start(monitor(2)).config().state()).isEqualTo(saved);
+  }
+
+  @Test
+  void aTemplateAddsItsOwnReplicasToTheSavedOnes() throws Exception {
+    saveGroup(false);
+
+    ConfigFile file = start(ORDERS + "sentinel known-replica orders 127.0.0.1 7\n");
+
+    assertThat(file.config().state().primaries().get(0).replicas())
+        .containsExactly(node(2), node(3), node(7));
+  }
+
   private void saveDefaultUser(String configured, String... passwords) throws Exception {
     List<String> user = new ArrayList<>(List.of("default", "on"));
     for (String password : passwords) {
