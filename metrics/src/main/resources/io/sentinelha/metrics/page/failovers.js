@@ -25,6 +25,7 @@ const CAUSES = {
   "went-back": "restarted and lost data",
   "no-term": "a new term was needed",
   isolated: "no replica could reach it",
+  superseded: "the monitor line named its successor",
 };
 const OUTCOMES = {
   switched: ["ok", "switched"],

@@ -5,6 +5,7 @@ import io.sentinelha.core.config.StateLines.Slot;
 import io.sentinelha.core.config.directives.Directive;
 import io.sentinelha.core.config.directives.Directives;
 import io.sentinelha.core.engine.DurableState;
+import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.hello.HelloAuth;
 import io.sentinelha.resp.file.AtomicFile;
 import io.sentinelha.resp.file.AtomicFile.Step;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -65,6 +67,7 @@ public final class ConfigFile {
   private final VoteFile votes;
   private final boolean hasRecoveredVotes;
   private final boolean isStateFileOutdated;
+  private final Map<String, Endpoint> undecidedLines;
 
   private List<String> lines;
   private Map<String, List<String>> lastGood;
@@ -98,6 +101,7 @@ public final class ConfigFile {
     this.helloAuth = loaded.result().state.helloAuth();
     this.hasRecoveredVotes = !config.state().equals(read.state());
     this.lines = loaded.lines();
+    this.undecidedLines = new ConcurrentHashMap<>(loaded.result().changedLines);
     ExpandedConfig expansion = sources.expand(lines);
     this.lastGood = serverLines(lines, expansion.statements());
     ParsedConfig configured = DirectiveInterpreter.interpret(expansion, Set.of());
@@ -295,6 +299,19 @@ public final class ConfigFile {
     return isStateFileOutdated;
   }
 
+  /**
+   * By master: the saved replica that its {@code monitor} line was changed to. The saved master
+   * stays until the servers show which of the two is newer. Thread-safe.
+   */
+  public Map<String, Endpoint> undecidedLines() {
+    return Map.copyOf(undecidedLines);
+  }
+
+  /** From the next save on, this master's line counts as unchanged. Thread-safe. */
+  public void lineDecided(String master) {
+    undecidedLines.remove(master);
+  }
+
   /** The directory of a bind-mounted file belongs to the container, and is lost with it. */
   boolean canUseVoteFile() throws IOException {
     return sources.isReadOnly() || !sources.files().isMountPoint(sources.file());
@@ -437,7 +454,9 @@ public final class ConfigFile {
 
   /** The differences from the configuration, and what the next start needs to judge an edit. */
   private StateFileContent toStore(StateFileContent differences, DurableState state) {
-    return sources.isReadOnly() ? KnownNodes.addTo(differences, state) : differences;
+    return SupersededState.withUndecidedLines(
+        sources.isReadOnly() ? KnownNodes.addTo(differences, state) : differences,
+        undecidedLines.keySet());
   }
 
   /** The invalid lines, and the options that an invalid {@code monitor} line leaves without use. */

@@ -2,13 +2,19 @@ package io.sentinelha.core.config;
 
 import io.sentinelha.core.config.StateFileContent.Replacement;
 import io.sentinelha.core.config.directives.Directive;
+import io.sentinelha.core.config.directives.Directives;
+import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.SavedRole;
 import io.sentinelha.quorum.view.View;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Removes from a state file what belongs to a {@code monitor} address or a {@code requirepass} that
@@ -61,10 +67,60 @@ final class SupersededState {
     if (line == null || monitor == null) {
       return;
     }
-    List<String> address = List.of(line.address.host(), Integer.toString(line.address.port()));
-    if (names(monitor.over(), address) || names(monitor.value(), address)) {
+    if (names(monitor.over(), arguments(line.address))) {
       return;
     }
+    Optional<Endpoint> savedMaster = find(monitor.value(), line.address);
+    Optional<Endpoint> savedReplica =
+        Optional.ofNullable(saved.get("known-replica"))
+            .flatMap(replicas -> find(replicas.value(), line.address));
+    if (savedMaster.isEmpty() && savedReplica.isEmpty()) {
+      dropGroup(name, saved, monitor, line.address);
+      return;
+    }
+    // A playbook that notes the master of the day makes the same edit as an operator who moves it.
+    Map<String, Replacement> kept = new LinkedHashMap<>(saved);
+    kept.put(Directive.MONITOR, overLine(monitor, line));
+    masters.put(name, kept);
+    if (savedMaster.isEmpty()) {
+      configured.changedLines.put(name, savedReplica.orElseThrow());
+    }
+  }
+
+  /** The saved master, as if it had been saved over the present line. */
+  private static Replacement overLine(Replacement monitor, MasterDraft line) {
+    if (!monitor.over().isEmpty()) {
+      return new Replacement(monitor.value(), moved(monitor.over(), arguments(line.address)));
+    }
+    // The master was added at run time, and has been given a line since.
+    List<List<String>> lines =
+        MasterDraft.render(
+            Directives.master(Directive.MONITOR).orElseThrow(), line.build(ParsedConfig.NO_ID));
+    return new Replacement(moved(lines, monitor.value().get(0)), lines);
+  }
+
+  /**
+   * Lets the next start find the lines of these masters changed again, because the servers have yet
+   * to show what the change means.
+   */
+  static StateFileContent withUndecidedLines(StateFileContent stateFile, Set<String> undecided) {
+    Map<String, Map<String, Replacement>> masters = new LinkedHashMap<>(stateFile.masters());
+    for (String name : undecided) {
+      Map<String, Replacement> values = new LinkedHashMap<>(masters.getOrDefault(name, Map.of()));
+      Replacement monitor = values.get(Directive.MONITOR);
+      if (monitor != null) {
+        List<List<String>> over = moved(monitor.over(), monitor.value().get(0));
+        values.put(Directive.MONITOR, new Replacement(monitor.value(), over));
+        masters.put(name, values);
+      }
+    }
+    return stateFile.withMasters(masters);
+  }
+
+  /** The line names a server that was never a node of the group, as on a cloned machine. */
+  private void dropGroup(
+      String name, Map<String, Replacement> saved, Replacement monitor, Endpoint line) {
+    List<String> address = arguments(line);
     Map<String, Replacement> left = new LinkedHashMap<>(saved);
     left.keySet().removeAll(KnownNodes.DIRECTIVES);
     // With the saved epoch, this supervisor and peers that name another master would never agree.
@@ -73,19 +129,46 @@ final class SupersededState {
         Directive.MONITOR,
         new Replacement(moved(monitor.value(), address), moved(monitor.over(), address)));
     masters.put(name, left);
-    // A view keeps a lossless group from being created twice, but would lead to its members.
-    Replacement replicas = saved.get("known-replica");
-    if (replicas == null || !names(replicas.value(), address)) {
-      views.remove(name);
-      roles.remove(name); // It would spread to the other group.
-    }
+    views.remove(name); // It would lead to the former group's members.
+    roles.remove(name); // It would spread to the other group.
     configured.warn(
         origin,
         Directive.MONITOR,
         Optional.of(name),
         "is ignored: the configuration was changed to "
-            + line.address
+            + line
             + " since the last start, so the saved master, replicas and peers are dropped");
+  }
+
+  /**
+   * The node in these lines that an address means. A template may use names for saved addresses.
+   */
+  private static Optional<Endpoint> find(List<List<String>> lines, Endpoint address) {
+    List<String> hosts =
+        lines.stream()
+            .filter(line -> line.size() >= 2 && line.get(1).equals(arguments(address).get(1)))
+            .map(line -> line.get(0))
+            .toList();
+    if (hosts.contains(address.host())) {
+      return Optional.of(address);
+    }
+    Set<InetAddress> places = hosts.isEmpty() ? Set.of() : resolve(address.host());
+    return hosts.stream()
+        .filter(host -> !Collections.disjoint(places, resolve(host)))
+        .map(host -> new Endpoint(host, address.port()))
+        .findFirst();
+  }
+
+  private static Set<InetAddress> resolve(String host) {
+    try {
+      return Set.copyOf(List.of(InetAddress.getAllByName(host)));
+    } catch (UnknownHostException e) {
+      return Set.of(); // It then matches only its own spelling.
+    }
+  }
+
+  private static List<String> arguments(Endpoint address) {
+    return List.of(address.host(), Integer.toString(address.port()));
   }
 
   private static boolean names(List<List<String>> lines, List<String> address) {

@@ -82,7 +82,8 @@ public record Account(
     UNSEEN("not observed by this supervisor"),
     WENT_BACK("restarted and lost data"),
     NO_TERM("the master of a lossless group needs a new term"),
-    ISOLATED("refuses writes, because none of its healthy replicas can replicate from it");
+    ISOLATED("refuses writes, because none of its healthy replicas can replicate from it"),
+    SUPERSEDED("the monitor line was changed to a node that has taken over from it");
 
     private final String text;
 

@@ -63,7 +63,8 @@ public sealed interface Event
         Event.RoleAnswered,
         Event.HoldProxies,
         Event.LinkReported,
-        Event.HelloRequested {
+        Event.HelloRequested,
+        Event.MonitorLineChanged {
 
   /** The state is loaded and the listener is open. */
   record Started() implements Event {}
@@ -317,6 +318,12 @@ public sealed interface Event
 
   /** Have the proxies hold their clients for this long, or until the next configuration. */
   record HoldProxies(long requestId, String name, long millis) implements Event {}
+
+  /**
+   * Since the last start, the {@code monitor} line was changed to one of the saved replicas. The
+   * answer comes when that node is the master, or is treated as any other replica.
+   */
+  record MonitorLineChanged(long requestId, String name, Endpoint named) implements Event {}
 
   record FlushConfig(long requestId) implements Event {}
 

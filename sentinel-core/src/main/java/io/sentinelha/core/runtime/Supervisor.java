@@ -12,6 +12,7 @@ import io.sentinelha.core.config.ServerSettings;
 import io.sentinelha.core.discovery.PodLabeller;
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.Effect;
+import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.SupervisorView;
@@ -297,6 +298,7 @@ public final class Supervisor implements AutoCloseable {
     saver.start();
     history.start();
     loop.post(new Event.Started());
+    store.file().undecidedLines().forEach(this::decideLine);
     loop.start();
     group.next().scheduleAtFixedRate(overview::sampleOffsets, 1, 1, TimeUnit.SECONDS);
     labeller.ifPresent(PodLabeller::start);
@@ -324,6 +326,16 @@ public final class Supervisor implements AutoCloseable {
                           pause.stamp(),
                           pause.reason())));
     }
+  }
+
+  /** The engine answers when the servers have shown what a changed monitor line means. */
+  private void decideLine(String master, Endpoint named) {
+    requests.toEngine(
+        id -> new Event.MonitorLineChanged(id, master, named),
+        decided -> {
+          store.file().lineDecided(master);
+          requests.toEngine(Event.FlushConfig::new, saved -> {});
+        });
   }
 
   private EngineRequests createRequests() {

@@ -146,6 +146,11 @@ final class ReplicaFindings {
     Endpoint at = replica.address();
     Endpoint master = facts.master().address();
     String text = at + " is not made a replica: " + reason.text();
+    if (reason == LeftAlone.IN_MONITOR_LINE) {
+      text +=
+          "; it has %s keys, and the master %s has %s keys"
+              .formatted(keys(replica), master, keys(facts.master().node()));
+    }
     if (reason == LeftAlone.SPLIT_OFF) {
       return FindingCode.LEFT_ALONE.warning(text, "wait until the master is healthy or replaced");
     }
@@ -172,6 +177,12 @@ final class ReplicaFindings {
                 text, discard.then(". To make it the master, and erase the present master's data"))
             .withSeverity(severity)
             .withLastResort(replicaOf(facts, master, at));
+  }
+
+  private static String keys(NodeView node) {
+    return node.keys().isPresent()
+        ? Long.toString(node.keys().getAsLong())
+        : "an unknown number of";
   }
 
   private static ShellCommand replicaOf(MasterFacts facts, Endpoint node, Endpoint master) {

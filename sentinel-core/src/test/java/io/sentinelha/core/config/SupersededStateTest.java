@@ -58,19 +58,18 @@ class SupersededStateTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"true, 3, true", "true, 9, false", "false, 3, true", "false, 9, false"})
-  void aChangedAddressWinsWithoutTheSavedNodes(boolean hasFailedOver, int port, boolean keepsView)
-      throws Exception {
+  @ValueSource(booleans = {false, true})
+  void aServerOutsideTheGroupWinsWithoutTheSavedNodes(boolean hasFailedOver) throws Exception {
     Primary before = saveGroup(hasFailedOver).primaries().get(0);
 
-    ConfigFile file = start(monitor(port));
+    ConfigFile file = start(monitor(9));
 
     Primary master = file.config().state().primaries().get(0);
-    assertThat(master.address()).isEqualTo(node(port));
+    assertThat(master.address()).isEqualTo(node(9));
     assertThat(master.replicas()).isEmpty();
     assertThat(master.peers()).isEmpty();
     assertThat(master.configEpoch().value()).isZero();
-    assertThat(master.view().isPresent()).isEqualTo(keepsView);
+    assertThat(master.view()).isEmpty();
     assertThat(master.leaderEpoch()).isEqualTo(before.leaderEpoch());
     assertThat(master.settings()).isEqualTo(before.settings());
     assertThat(file.config().warnings()).singleElement().asString().contains("peers are dropped");
@@ -86,6 +85,34 @@ class SupersededStateTest {
 
     assertThat(file.config().state()).isEqualTo(saved);
     assertThat(file.isStateFileOutdated()).isEqualTo(port == 2);
+    assertThat(file.undecidedLines()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, 127.0.0.1", "false, 127.0.0.1", "true, localhost"})
+  void aLineThatNamesASavedReplicaIsLeftToTheServers(boolean hasFailedOver, String host)
+      throws Exception {
+    DurableState saved = saveGroup(hasFailedOver);
+
+    ConfigFile file = start("sentinel monitor orders " + host + " 3 2\n");
+
+    assertThat(file.config().state().primaries()).isEqualTo(saved.primaries());
+    assertThat(file.undecidedLines()).isEqualTo(Map.of("orders", node(3)));
+  }
+
+  @Test
+  void aLineStaysUndecidedThroughRestartsUntilTheServersHaveAnswered() throws Exception {
+    DurableState saved = saveGroup(true);
+    assertThat(start(monitor(3)).save(saved).isSaved()).isTrue();
+
+    ConfigFile again = start(monitor(3));
+    assertThat(again.undecidedLines()).containsOnlyKeys("orders");
+    again.lineDecided("orders");
+    assertThat(again.save(saved).isSaved()).isTrue();
+
+    ConfigFile last = start(monitor(3));
+    assertThat(last.undecidedLines()).isEmpty();
+    assertThat(last.config().state()).isEqualTo(saved);
   }
 
   @Test

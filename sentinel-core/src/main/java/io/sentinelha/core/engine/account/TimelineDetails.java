@@ -36,7 +36,8 @@ final class TimelineDetails {
                   cause.text(), node.link.refusedMillis(), settings.refusedDownAfterMillis());
       case ACTS_AS_REPLICA -> cause.text() + " for " + (now - node.role.since) + " ms";
       case RESTART_TOO_LONG -> cause.text() + " (" + settings.rebootDownAfterMillis() + " ms)";
-      case CAME_BACK_EMPTY, ORDERED, NO_TERM, UNSEEN, WENT_BACK, ISOLATED -> cause.text();
+      case CAME_BACK_EMPTY, ORDERED, NO_TERM, UNSEEN, WENT_BACK, ISOLATED, SUPERSEDED ->
+          cause.text();
     };
   }
 

@@ -34,6 +34,9 @@ public record RoleCommands(EngineContext ctx, MonitoredMaster master) {
     if (new ReleasedNodes(ctx, master).isSplitOff(node)) {
       return Optional.of(LeftAlone.SPLIT_OFF);
     }
+    if (new ChangedLine(ctx, master).spares(node)) {
+      return Optional.of(LeftAlone.IN_MONITOR_LINE);
+    }
     return node.holdsOnlyCopyFor(target) ? Optional.of(LeftAlone.ONLY_COPY) : Optional.empty();
   }
 

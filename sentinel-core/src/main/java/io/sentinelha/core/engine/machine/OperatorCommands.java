@@ -15,6 +15,7 @@ import io.sentinelha.core.engine.TextValidator;
 import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.engine.account.FailoverRecorder;
 import io.sentinelha.core.engine.context.EngineContext;
+import io.sentinelha.core.engine.failover.ChangedLine;
 import io.sentinelha.core.engine.failover.FailoverAbort;
 import io.sentinelha.core.engine.failover.FailoverPauses;
 import io.sentinelha.core.engine.failover.LeaderElection;
@@ -70,6 +71,8 @@ record OperatorCommands(EngineContext ctx, MasterRegistry registry) {
       find(e.requestId(), e.name()).ifPresent(m -> new RoleRecords(ctx, m).told(e));
     } else if (event instanceof Event.HoldProxies e) {
       findIdle(e.requestId(), e.name()).ifPresent(m -> new ProxyCoordinator(ctx, m).hold(e));
+    } else if (event instanceof Event.MonitorLineChanged e) {
+      find(e.requestId(), e.name()).ifPresent(m -> new ChangedLine(ctx, m).begin(e));
     } else if (event instanceof Event.FlushConfig e) {
       ctx.answerWhenSaved(e.requestId());
     } else if (event instanceof Event.ChangeIdentity e) {
@@ -146,6 +149,7 @@ record OperatorCommands(EngineContext ctx, MasterRegistry registry) {
           new FailoverPauses(ctx, p).answer();
           new RemovalHandler(ctx, p).refuse(NO_SUCH_MASTER);
           new FailoverCommands(ctx, p).refuseAll(NO_SUCH_MASTER);
+          new ChangedLine(ctx, p).end();
           registry.remove(p);
           ctx.answerWhenSaved(command.requestId());
         });

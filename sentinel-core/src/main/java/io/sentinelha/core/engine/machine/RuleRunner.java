@@ -2,6 +2,7 @@ package io.sentinelha.core.engine.machine;
 
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.TimerQueue.Schedulable;
+import io.sentinelha.core.engine.failover.ChangedLine;
 import io.sentinelha.core.engine.failover.DownQueries;
 import io.sentinelha.core.engine.failover.ElectionTrigger;
 import io.sentinelha.core.engine.failover.Failback;
@@ -48,6 +49,7 @@ record RuleRunner(EngineContext ctx, MasterRegistry registry) {
     new RemovalTracker(ctx, master).run(registry);
     new RemovalHandler(ctx, master).run();
     new ReleasedNodes(ctx, master).run();
+    new ChangedLine(ctx, master).run();
     new FailoverPauses(ctx, master).run();
     new FailoverCommands(ctx, master).run();
     new ProxyCoordinator(ctx, master).beforeFailover();

@@ -4,6 +4,7 @@ import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Electorate;
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.Guard;
 import io.sentinelha.core.engine.IgnoredHello;
@@ -78,6 +79,9 @@ public final class MonitoredMaster extends Schedulable {
   public Optional<PendingReply> pauseReply = Optional.empty();
 
   public final List<DeferredCommand> deferredCommands = new ArrayList<>();
+
+  /** Present until the servers have shown what the change means. */
+  public Optional<Event.MonitorLineChanged> changedLine = Optional.empty();
 
   public FailbackState failback = FailbackState.NONE;
 
