@@ -103,11 +103,11 @@ final class HelloSecretGroupTest {
   private static void killMaster(ProcessGroup group, SentinelWriter writer) throws Exception {
     ServerProcess old = group.primary();
     Waits.until("the client writes", () -> writer.count() > 0);
-    int replicated = writer.count();
+    SentinelWriter.Acknowledged last = writer.latest().orElseThrow();
+    String key = writer.key(last.sequence());
     for (ServerProcess server : group.servers()) {
       if (server.isAlive() && !server.equals(old)) {
-        String last = writer.key(writer.acknowledged().get(replicated - 1).sequence());
-        Waits.until("it is replicated", () -> Query.text(server.port, "EXISTS", last).equals("1"));
+        Waits.until("it is replicated", () -> Query.text(server.port, "EXISTS", key).equals("1"));
       }
     }
     long killedAt = System.nanoTime();
@@ -117,10 +117,7 @@ final class HelloSecretGroupTest {
 
     Waits.until("writes resume", () -> writer.firstElsewhere(old.port, killedAt).isPresent());
     assertThat(writer.missingOn(next))
-        .noneMatch(
-            write ->
-                write.nanos() <= writer.acknowledged().get(replicated - 1).nanos()
-                    && write.port() == old.port);
+        .noneMatch(write -> write.port() == old.port && write.sequence() <= last.sequence());
   }
 
   /** Publishes until every supervisor reports the sender, which shows that all have read it. */

@@ -43,14 +43,13 @@ public final class HelloFindings {
     }
     return Optional.of(
         FindingCode.HELLO_UNAUTHENTICATED.advice(
-            "accepts hellos that are not signed, so any login that may publish on a data node"
-                + " can add voters, move the master and attract the supervisors' password",
+            "accepts unsigned hellos, so any login that may publish on a data node can steer it",
             auth.signs()
                 ? "once every supervisor has the secret, delete 'sentinel hello-auth optional',"
                     + " and restart one at a time"
-                : "give every supervisor the same random 'sentinel hello-secret' and 'sentinel"
-                    + " hello-auth optional', and restart one at a time; then delete the second"
-                    + " line, and restart again. A group with redis-sentinel cannot do that:"
-                    + " deny its applications the channel __sentinel__:hello"));
+                : "add the same random 'sentinel hello-secret' and 'sentinel hello-auth optional'"
+                    + " to every supervisor, and restart one at a time; then do so without the"
+                    + " second line. Beside a redis-sentinel, deny applications the channel"
+                    + " __sentinel__:hello instead"));
   }
 }

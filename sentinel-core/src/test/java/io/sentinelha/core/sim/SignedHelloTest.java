@@ -18,6 +18,7 @@ import io.sentinelha.core.sim.run.SeedRun;
 import io.sentinelha.core.status.Finding;
 import io.sentinelha.core.status.HelloFindings;
 import io.sentinelha.quorum.Epoch;
+import io.sentinelha.testkit.Soak;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -30,7 +31,7 @@ final class SignedHelloTest {
 
   private static final PrimarySettings SETTINGS =
       PrimarySettings.defaults(2).withDownAfterMillis(1_000).withFailoverTimeoutMillis(5_000);
-  private static final int SEEDS = Integer.getInteger("hello.seeds", 30);
+  private static final int SEEDS = Integer.getInteger("hello.seeds", Soak.choose(15, 1_000));
 
   private final SimulationRun world = SimulationRun.of(1, 3, 2, SETTINGS);
 
@@ -77,6 +78,14 @@ final class SignedHelloTest {
   void forgedHellosChangeNothingUnderRandomFaults() {
     for (long seed = 1; seed <= SEEDS; seed++) {
       RunOutcome outcome = SeedRun.withForgedHellos(seed);
+      assertThat(outcome.rule()).as(outcome.message()).isEmpty();
+    }
+  }
+
+  @Test
+  void aStandbyAndItsSourceShareASecretUnderRandomFaults() {
+    for (long seed = 1; seed <= SEEDS / 3; seed++) {
+      RunOutcome outcome = StandbyRun.withForgedHellos(seed);
       assertThat(outcome.rule()).as(outcome.message()).isEmpty();
     }
   }

@@ -1,6 +1,7 @@
 package io.sentinelha.core.sim;
 
 import io.sentinelha.core.sim.SiteFaults.Incident;
+import io.sentinelha.core.sim.fault.HelloForger;
 import io.sentinelha.core.sim.run.RunOutcome;
 import io.sentinelha.core.sim.run.Simulation;
 import io.sentinelha.quorum.standby.GroupRole.Kind;
@@ -45,6 +46,14 @@ public final class StandbyRun {
 
   public static RunOutcome of(long seed) {
     return new StandbyRun(seed, false).run();
+  }
+
+  /** Both sites authenticate hellos with one secret, and a client carries them between the two. */
+  static RunOutcome withForgedHellos(long seed) {
+    StandbyRun run = new StandbyRun(seed, false);
+    run.world.supervisors().forEach(s -> s.authenticateHellos(HelloForger.REQUIRED));
+    new HelloForger(run.world).start();
+    return run.run();
   }
 
   private RunOutcome run() {
