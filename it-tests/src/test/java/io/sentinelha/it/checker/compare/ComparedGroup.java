@@ -219,6 +219,22 @@ final class ComparedGroup implements AutoCloseable {
         .toList();
   }
 
+  /**
+   * Whether it has booted as a master that a changed monitor line names, and all supervisors leave
+   * the choice to the operator. They cannot tell it from a master that was promoted by hand.
+   */
+  boolean isLeftToOperator(ComparedServer server) throws IOException {
+    if (!server.isInChangedLine || server.startNanos() == 0) {
+      return false;
+    }
+    for (ServerProcess supervisor : processes.supervisors()) {
+      if (!supervisor.output().contains("+slave-left-alone slave " + HOST + ":" + server.port)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
   boolean isReplica(ComparedServer server) {
     return clients.text(server.port, "INFO", "replication").contains("role:slave");
   }

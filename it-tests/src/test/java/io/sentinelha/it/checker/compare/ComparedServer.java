@@ -26,6 +26,9 @@ final class ComparedServer {
   /** Whether the operator has made it a node of a new group. */
   boolean isSplitOff;
 
+  /** Whether a changed monitor line names it, which the supervisors read only after a power cut. */
+  boolean isInChangedLine;
+
   /** The REPLICAOF commands that the operator has sent to the present process. */
   int operatorCommands;
 

@@ -70,7 +70,7 @@ final class ComparisonVerdict {
     }
     if (product.erased()) {
       afterOneIncident("erased: a REPLICAOF erased an unrelated server or the only copy");
-    } else if (reference.erased()) {
+    } else if (reference.erased() || product.hasUndecidedMaster()) {
       intended.add(NODE_LEFT_ALONE);
     }
     if (isComparable()) {

@@ -43,6 +43,7 @@ final class ComparisonVerdictTest {
     boolean votedTwice;
     boolean couldAcceptWrites;
     boolean isUnited = true;
+    boolean hasUndecidedMaster;
     Ending ending = Ending.WRITABLE;
 
     ScenarioResult result() {
@@ -57,7 +58,8 @@ final class ComparisonVerdictTest {
           votedTwice,
           couldAcceptWrites,
           ending,
-          isUnited);
+          isUnited,
+          hasUndecidedMaster);
     }
   }
 
@@ -180,6 +182,15 @@ final class ComparisonVerdictTest {
             ComparedSupervisor.hasVotedTwice(
                 erased + start + vote + start + vote.replace('y', 'z')))
         .isTrue();
+  }
+
+  @Test
+  void aMasterThatIsLeftToTheOperatorIsReportedAndExcusesNoLostWrites() {
+    product.hasUndecidedMaster = true;
+    assertIntended(IntendedDifference.NODE_LEFT_ALONE);
+
+    product.writes = List.of(new Writes(0, 100, 0));
+    assertWorse("writes");
   }
 
   @Test

@@ -5,8 +5,10 @@ import io.sentinelha.it.checker.compare.Incident.Length;
 import io.sentinelha.it.checker.compare.ScenarioResult.MasterChange;
 import io.sentinelha.it.checker.compare.ScenarioResult.MasterState;
 import io.sentinelha.it.checker.compare.ScenarioResult.Outage;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -24,6 +26,7 @@ final class GroupObserver {
   private final List<ServerObserver> servers;
   private final List<Outage> outages = new ArrayList<>();
   private ServerObserver master;
+  private Optional<ServerObserver> undecided = Optional.empty();
   private boolean isWritable = true;
   private boolean wasCopyRedirected;
   private boolean wasTakenByClone;
@@ -39,11 +42,15 @@ final class GroupObserver {
     this.master = servers.get(0);
   }
 
-  void poll() {
+  void poll() throws IOException {
     long now = clock.millis();
     servers.forEach(server -> server.poll(now));
     group.namedMaster().map(this::observerOf).ifPresent(named -> follow(named, now));
+    undecided = Optional.empty();
     for (ServerObserver server : servers) {
+      if (!server.equals(master) && server.isMaster() && group.isLeftToOperator(server.server)) {
+        undecided = Optional.of(server);
+      }
       wasTakenByClone |= group.scenario.first().kind() == Kind.CLONE_MACHINE && server.imports();
       wasCopyRedirected |=
           server.isRedirected()
@@ -135,7 +142,13 @@ final class GroupObserver {
   }
 
   private Stream<ServerObserver> members() {
-    return servers.stream().filter(observer -> !observer.server.isSplitOff);
+    return servers.stream()
+        .filter(node -> !node.server.isSplitOff && !undecided.equals(Optional.of(node)));
+  }
+
+  /** Whether the supervisors leave a second master to the operator. */
+  boolean hasUndecidedMaster() {
+    return undecided.isPresent();
   }
 
   /** Whether all supervisors name the same server, and no other one of the group is a master. */

@@ -12,7 +12,10 @@ enum IntendedDifference {
   PROTECTIVE_WAIT,
   /** A master that restarted without its data is replaced by a replica that has it. */
   EMPTIED_MASTER_REPLACED,
-  /** A server that belongs elsewhere, or has the data that an emptied master lacks, is kept. */
+  /**
+   * A server is kept if it belongs elsewhere, has the data that an emptied master lacks, or is a
+   * master that a changed monitor line names.
+   */
   NODE_LEFT_ALONE,
   /** The replica with the most data beats one with a better priority. */
   DATA_BEATS_PRIORITY,

@@ -49,6 +49,8 @@ final class RoutineInjector {
     for (ComparedSupervisor supervisor : group.supervisors) {
       supervisor.writeTemplate(ComparedGroup.HOST, named.port);
     }
+    named.isInChangedLine =
+        group.scenario.deployment().hasStateDir() && !named.equals(group.servers.get(0));
   }
 
   void restartTogether() throws IOException, InterruptedException {
@@ -64,6 +66,7 @@ final class RoutineInjector {
   }
 
   private void restart(List<ServerProcess> supervisors) throws IOException, InterruptedException {
+    group.servers.forEach(server -> server.isInChangedLine = false);
     clock.stoppedDuring(
         () -> {
           for (ServerProcess supervisor : supervisors) {

@@ -14,6 +14,8 @@ import java.util.List;
  * @param votedTwice whether a supervisor voted for two leaders in one epoch
  * @param couldAcceptWrites whether enough healthy servers were left at the end
  * @param isUnited whether all supervisors named one server at the end, and no other was a master
+ * @param hasUndecidedMaster whether a master that a changed monitor line names was left to the
+ *     operator; isUnited does not count it
  */
 record ScenarioResult(
     List<String> course,
@@ -26,7 +28,8 @@ record ScenarioResult(
     boolean votedTwice,
     boolean couldAcceptWrites,
     Ending ending,
-    boolean isUnited) {
+    boolean isUnited,
+    boolean hasUndecidedMaster) {
 
   /**
    * Acknowledged writes of one phase.

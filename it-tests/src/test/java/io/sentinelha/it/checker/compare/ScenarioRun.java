@@ -124,7 +124,8 @@ final class ScenarioRun {
         hasVotedTwice(),
         observer.couldAcceptWrites(),
         ending(),
-        endsUnited());
+        endsUnited(),
+        observer.hasUndecidedMaster());
   }
 
   private boolean hasVotedTwice() throws IOException {
