@@ -65,8 +65,8 @@ final class ComparisonVerdict {
     if (product.votedTwice()) {
       violations.add("vote: a supervisor voted for two leaders in one epoch");
     }
-    if (product.course().contains(ScenarioRun.FAILOVER_REFUSED) && reference.course().isEmpty()) {
-      violations.add("refusal: only redis-sentinel accepts SENTINEL FAILOVER");
+    if (product.course().contains(ScenarioRun.COMMAND_REFUSED) && reference.course().isEmpty()) {
+      violations.add("refusal: only redis-sentinel accepts all SENTINEL commands");
     }
     if (product.erased()) {
       afterOneIncident("erased: a REPLICAOF erased an unrelated server or the only copy");

@@ -162,8 +162,8 @@ final class ComparisonVerdictTest {
   }
 
   @Test
-  void aFailoverMayBeRefusedOnlyIfRedisSentinelDoesNotGetThroughEither() {
-    product.course = List.of(ScenarioRun.FAILOVER_REFUSED);
+  void aCommandMayBeRefusedOnlyIfRedisSentinelDoesNotGetThroughEither() {
+    product.course = List.of(ScenarioRun.COMMAND_REFUSED);
     assertWorse("refusal");
 
     reference.course = product.course;

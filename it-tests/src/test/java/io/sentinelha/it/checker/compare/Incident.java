@@ -95,6 +95,10 @@ record Incident(Kind kind, Target target, Length length, int answerMillis) {
       };
     }
 
+    boolean isSentinelCommand() {
+      return this == SENTINEL_FAILOVER || this == FLUSH_CONFIG || this == RESET;
+    }
+
     boolean stopsAllServers() {
       return this == RESTART_SERVERS || this == RESTART_EVERYTHING;
     }

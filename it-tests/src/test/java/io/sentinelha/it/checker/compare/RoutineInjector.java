@@ -4,6 +4,7 @@ import static io.sentinelha.group.LocalGroup.NAME;
 
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.checker.compare.ScenarioClock.Step;
+import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.util.List;
 
@@ -20,6 +21,9 @@ final class RoutineInjector {
 
   /** Two hello periods, in which a restarted supervisor can learn from the others. */
   private static final int TURN_MILLIS = 4_000;
+
+  /** A reply can wait for a save, or for a fresh INFO. */
+  private static final int REPLY_MILLIS = 10_000;
 
   private static final int SHUTDOWN_SECONDS = 30;
 
@@ -87,7 +91,9 @@ final class RoutineInjector {
   private boolean sendToAll(String expected, String... command) {
     boolean isAccepted = true;
     for (ServerProcess supervisor : group.processes.supervisors()) {
-      isAccepted &= clients.text(supervisor.port, command).equals(expected);
+      String reply = RespClient.text(clients.call(supervisor.port, REPLY_MILLIS, command));
+      clock.log(String.join(" ", command) + " on " + supervisor.name() + ": " + reply);
+      isAccepted &= reply.equals(expected);
     }
     return isAccepted;
   }
@@ -95,7 +101,9 @@ final class RoutineInjector {
   /** Returns whether the supervisor accepted the command. */
   boolean requestFailover() {
     var master = group.namedMaster();
-    String reply = clients.text(firstSupervisor(), "SENTINEL", "FAILOVER", NAME);
+    String reply =
+        RespClient.text(
+            clients.call(firstSupervisor(), REPLY_MILLIS, "SENTINEL", "FAILOVER", NAME));
     clock.log("SENTINEL FAILOVER: " + reply);
     master.ifPresent(server -> server.isDemotedByOperator |= reply.startsWith("OK"));
     return reply.startsWith("OK");

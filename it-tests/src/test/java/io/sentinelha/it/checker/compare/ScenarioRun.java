@@ -25,7 +25,7 @@ import java.util.function.BooleanSupplier;
 final class ScenarioRun {
 
   static final String STAGE_MISSED_IN_OUTAGE = "stage missed in an outage";
-  static final String FAILOVER_REFUSED = "SENTINEL FAILOVER was refused";
+  static final String COMMAND_REFUSED = "a supervisor refused a command";
 
   private static final int POLL_MILLIS = 250;
   private static final int COUNTER_REFRESH_MILLIS = 500;
@@ -175,8 +175,8 @@ final class ScenarioRun {
         0,
         () -> {
           if (!injector.inject(incident, observer.actingMaster())) {
-            boolean isFailover = incident.kind() == Incident.Kind.SENTINEL_FAILOVER;
-            course.add(isFailover ? FAILOVER_REFUSED : incident + " was not possible");
+            boolean isRefused = scenario.isProcedure() && incident.kind().isSentinelCommand();
+            course.add(isRefused ? COMMAND_REFUSED : incident + " was not possible");
           }
         });
     clock.runDueSteps();
