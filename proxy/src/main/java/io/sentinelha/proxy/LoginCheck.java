@@ -8,15 +8,28 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /**
  * Checks the login of a node that asks the link for the source's data: the group's own master must
- * let that login replicate. The link thus has no password that a rotation could miss.
+ * let that login run PSYNC. The link thus has no password that a rotation could miss.
+ *
+ * <p>A replica's user may have no other right, not even MULTI or ACL DRYRUN. So the check is a
+ * PSYNC that the server rejects after it has checked the permission, and before it begins a sync.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // The timer does nothing once the check has ended.
 final class LoginCheck implements AdminConnection.Listener {
 
   private static final long TIMEOUT_SECONDS = 5;
+
+  /** No server has this replication ID. The server logs it, so it explains itself. */
+  private static final List<String> PROBE =
+      List.of("PSYNC", "none-the-standby-link-only-checks-a-login", "-1", "FAILOVER");
+
+  /** A server sends these errors only to a client that has the permission. */
+  private static final Pattern PERMITTED =
+      Pattern.compile(
+          "(ERR PSYNC FAILOVER|ERR SYNC and PSYNC|NOMASTERLINK|MASTERDOWN|LOADING|BUSY) ");
 
   private final StandbyLink link;
   private final EventLoop loop;
@@ -53,14 +66,27 @@ final class LoginCheck implements AdminConnection.Listener {
     } else if (link.resources.config.tlsReplication.value()) {
       connection.write(List.of("RESET"), this::require); // The proxy's certificate may be a login.
     }
-    connection.call(
-        List.of("REPLCONF", "capa", "eof"),
-        reply -> {
-          if (require(reply)) {
-            connection.close();
-            then.accept(Optional.empty());
-          }
-        });
+    connection.call(PROBE, this::onProbed);
+  }
+
+  private void onProbed(RespValue reply) {
+    if (reply instanceof RespValue.ErrorReply error
+        && error.message().startsWith("ERR wrong number of arguments")) {
+      // Before 6.2, Redis knows no FAILOVER. It refuses a sync while another reply is unsent.
+      connection.write(List.of("PING"), any -> {});
+      connection.call(List.of("PSYNC", "?", "-1"), this::decide);
+    } else {
+      decide(reply);
+    }
+  }
+
+  private void decide(RespValue reply) {
+    if ((reply instanceof RespValue.ErrorReply error
+            && PERMITTED.matcher(error.message()).lookingAt())
+        || require(reply)) {
+      connection.close();
+      then.accept(Optional.empty());
+    }
   }
 
   private boolean require(RespValue reply) {
@@ -70,7 +96,7 @@ final class LoginCheck implements AdminConnection.Listener {
           Optional.of(
               "the group's own master answers the login of a node with "
                   + error.code()
-                  + ": check masteruser and masterauth on the data nodes"));
+                  + ": check masteruser and masterauth on the data nodes, and allow that user PSYNC"));
       return false;
     }
     return true;
