@@ -6,6 +6,7 @@ import io.netty.channel.EventLoop;
 import io.netty.handler.ssl.SslContext;
 import io.sentinelha.proxy.routing.Backend;
 import io.sentinelha.proxy.routing.HostPort;
+import io.sentinelha.proxy.routing.KnownSupervisors;
 import io.sentinelha.proxy.routing.MasterRouter;
 import io.sentinelha.proxy.routing.SessionRoute;
 import io.sentinelha.proxy.session.CommandClassifier;
@@ -60,7 +61,7 @@ final class MasterService {
   private final ProxyResources resources;
   private final Map<Incident, Long> incidents = new ConcurrentHashMap<>();
   private final MasterRouter router;
-  private final List<HostPort> configured;
+  private final KnownSupervisors supervisors;
   private final Map<HostPort, SupervisorWatcher> watchers = new HashMap<>();
   private final Map<HostPort, ServerProbe> probes = new HashMap<>();
   private volatile long holdMillis;
@@ -77,7 +78,7 @@ final class MasterService {
   MasterService(ProxyResources resources, MasterSection section) {
     this.resources = resources;
     this.section = section;
-    this.configured = section.supervisors();
+    this.supervisors = new KnownSupervisors(section.supervisors());
     ProxyConfig config = resources.config;
     this.connectFailures = new ConnectFailures(section.name, resources::nowMillis);
     this.limits =
@@ -96,7 +97,7 @@ final class MasterService {
                 section.serverTimeout.value(),
                 section.usesReplicas() ? section.replicaMaxLag.value() : 0,
                 config.zone.value(),
-                configured.size()),
+                section.supervisors().size()),
             resources.nowMillis());
     this.holdMillis = router.holdMillis();
     this.link =
@@ -117,13 +118,11 @@ final class MasterService {
     if (closed) {
       return;
     }
-    Set<HostPort> wanted = new HashSet<>(configured);
-    watchers.values().forEach(watcher -> wanted.addAll(watcher.peers()));
-    router.onSupervisorsKnown(
-        watchers.values().stream().mapToInt(w -> w.peers().size() + 1).max().orElse(0));
+    Set<HostPort> wanted = supervisors.addresses();
     for (HostPort gone : List.copyOf(watchers.keySet())) {
       if (!wanted.contains(gone)) {
         requireNonNull(watchers.remove(gone)).close();
+        supervisors.onLost(gone);
         router.onSupervisorLost(gone);
       }
     }
@@ -138,6 +137,16 @@ final class MasterService {
 
   void onSupervisorIdentified(HostPort address, String id) {
     router.onSupervisorIdentified(address, id);
+  }
+
+  void onPeersListed(HostPort from, String id, Set<HostPort> peers) {
+    supervisors.onListed(from, id, peers);
+    router.onSupervisorsKnown(supervisors.size());
+  }
+
+  void onSupervisorLost(HostPort address) {
+    supervisors.onLost(address);
+    update(unused -> router.onSupervisorLost(address));
   }
 
   /** Passes news to the router, and applies what follows from it. */

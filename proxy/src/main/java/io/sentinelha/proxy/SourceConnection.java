@@ -45,6 +45,10 @@ final class SourceConnection implements AdminConnection.Listener {
     this.login = login;
   }
 
+  boolean isLoggedIn() {
+    return isReady;
+  }
+
   /** Why it gives no answers. */
   String problem() {
     return address + ": " + problem;

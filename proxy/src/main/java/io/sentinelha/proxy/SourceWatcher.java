@@ -37,6 +37,7 @@ final class SourceWatcher {
   private final Map<HostPort, SourceConnection> servers = new HashMap<>();
   private Optional<HostPort> master;
   private List<HostPort> replicas = List.of();
+  private boolean hasSentinel;
   private long roleEpoch = -1;
 
   SourceWatcher(ProxyResources resources, SourceSection section) {
@@ -105,6 +106,7 @@ final class SourceWatcher {
   }
 
   private CompletableFuture<Optional<Master>> askMaster(List<Named> answers) {
+    hasSentinel = !answers.isEmpty();
     answers.stream()
         .max(Comparator.comparingLong(Named::epoch))
         .ifPresent(
@@ -138,10 +140,17 @@ final class SourceWatcher {
                             value.matches("\\d{1,10}") && WriteStop.isMark(Long.parseLong(value))));
   }
 
-  /** A lone server's replicas are those that it has listed last. */
+  /**
+   * Without a Sentinel, the master lists the replicas. Without either, a replica is known only
+   * while its connection lasts, because its address may then pass to another program.
+   */
   private List<HostPort> replicasOf(Optional<Master> found) {
-    if (sentinels.isEmpty()) {
-      found.ifPresent(lone -> replicas = lone.info.replicas());
+    if (!hasSentinel) {
+      replicas =
+          found
+              .filter(listing -> sentinels.isEmpty() || listing.info.isMaster())
+              .map(listing -> listing.info.replicas())
+              .orElseGet(() -> replicas.stream().filter(at -> server(at).isLoggedIn()).toList());
     }
     for (HostPort address : List.copyOf(servers.keySet())) {
       if (!replicas.contains(address) && !master.equals(Optional.of(address))) {

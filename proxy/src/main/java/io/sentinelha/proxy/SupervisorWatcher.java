@@ -9,7 +9,6 @@ import io.sentinelha.resp.lines.ConfigTokens;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +39,7 @@ final class SupervisorWatcher implements AdminConnection.Listener {
   private final RepeatedWarning unusable = new RepeatedWarning();
   private final RepeatedWarning restricted = new RepeatedWarning();
   private @Nullable AdminConnection connection;
-  private Set<HostPort> peers = Set.of();
+  private String id = "";
   private boolean registers;
   private boolean asking;
   private boolean askAgain;
@@ -54,11 +53,6 @@ final class SupervisorWatcher implements AdminConnection.Listener {
     this.service = service;
     this.address = address;
     this.name = ConfigTokens.toBytes(service.section.name);
-  }
-
-  /** The other supervisors of the master. Any of them may lead the next switchover. */
-  Set<HostPort> peers() {
-    return peers;
   }
 
   void tick(long now) {
@@ -87,19 +81,31 @@ final class SupervisorWatcher implements AdminConnection.Listener {
       giveUp(error.code() + " in reply to HELLO 3: check sentinel-user and sentinel-pass");
       return;
     }
-    call(List.of("SENTINEL", "MYID"), id -> onId(id, remote));
+    call(List.of("SENTINEL", "MYID"), myId -> onId(myId, remote));
+    askForPeers(); // The first report must not count as a majority of too small a group.
     EVENTS.forEach(event -> call(List.of("SUBSCRIBE", event), this::warnIfRefused));
     asking = false;
     ask();
   }
 
   /** Without permission for MYID, the resolved address is the best identity. */
-  private void onId(RespValue id, InetSocketAddress remote) {
-    service.onSupervisorIdentified(
-        address,
-        id instanceof RespValue.ErrorReply
+  private void onId(RespValue reply, InetSocketAddress remote) {
+    id =
+        reply instanceof RespValue.ErrorReply
             ? remote.getAddress().getHostAddress() + ":" + remote.getPort()
-            : text(id));
+            : text(reply);
+    service.onSupervisorIdentified(address, id);
+  }
+
+  /** Any of the master's other supervisors may lead the next switchover. */
+  private void askForPeers() {
+    call(
+        List.of("SENTINEL", "SENTINELS", name),
+        reply -> {
+          if (!(reply instanceof RespValue.ErrorReply)) {
+            service.onPeersListed(address, id, SupervisorReplies.addresses(reply));
+          }
+        });
   }
 
   private void warnIfRefused(RespValue reply) {
@@ -184,7 +190,7 @@ final class SupervisorWatcher implements AdminConnection.Listener {
                 : REPORT_IN_SWITCH_MILLIS);
     if (now >= peersDueAt) {
       peersDueAt = now + REPORT_MILLIS;
-      call(List.of("SENTINEL", "SENTINELS", name), r -> peers = SupervisorReplies.addresses(r));
+      askForPeers();
       service.link.filter(any -> registers).ifPresent(this::reportLink);
       if (service.section.holdTimeout.isDefault()) {
         call(List.of("SENTINEL", "MASTER", name), this::onMasterSettings);
@@ -229,7 +235,7 @@ final class SupervisorWatcher implements AdminConnection.Listener {
     connection = null;
     asking = false;
     dueAt = resources.nowMillis() + RETRY_MILLIS;
-    service.update(router -> router.onSupervisorLost(address));
+    service.onSupervisorLost(address);
   }
 
   /** Deregisters, so that the next switchover does not wait for this proxy. */

@@ -21,12 +21,15 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ServerSocketFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A proxy between real sockets and scripted nodes, for faults that real servers seldom show. */
@@ -37,6 +40,7 @@ final class ProxyServerTest {
   private final Deque<AutoCloseable> opened = new ArrayDeque<>();
   private final AtomicInteger masterPort = new AtomicInteger();
   private final AtomicInteger epoch = new AtomicInteger();
+  private final AtomicBoolean stopped = new AtomicBoolean();
   private ServerSocketFactory sockets = ServerSocketFactory.getDefault();
   private int proxyPort;
 
@@ -288,6 +292,96 @@ final class ProxyServerTest {
     assertThatThrownBy(() -> client.receive(TIMEOUT_MILLIS))
         .isInstanceOf(IOException.class)
         .isNotInstanceOf(SocketTimeoutException.class);
+  }
+
+  @Test
+  void supervisorsThatStopTogetherAreForgottenAfterTheirRemoval() throws Exception {
+    masterPort.set(startMaster(OK).port());
+    List<ScriptedNode> listed = new CopyOnWriteArrayList<>();
+    List<ScriptedNode> all = new ArrayList<>();
+    all.add(open(new ScriptedNode(sockets, c -> answerAsMemberOf(listed, c))));
+    for (int i = 0; i < 2; i++) {
+      all.add(open(new ScriptedNode(sockets, c -> unlessStopped(answerAsMemberOf(listed, c)))));
+    }
+    listed.addAll(all);
+    String options = "--master m --io-threads 1 --port %d --sentinels 127.0.0.1:%d";
+    options = options.formatted(FreePorts.next(), all.get(0).port());
+    open(ProxyServer.start(ProxyConfig.of(List.of(options.split(" ")))));
+    until(() -> all.stream().allMatch(node -> count(node, "SENTINEL SENTINELS m") > 1));
+
+    stopped.set(true);
+    until(() -> count(all.get(1), "HELLO 3") > 1 && count(all.get(2), "HELLO 3") > 1);
+    listed.clear();
+    awaitLists(all.get(0), 2);
+    long logins = count(all.get(1), "HELLO 3") + count(all.get(2), "HELLO 3");
+    awaitLists(all.get(0), 2);
+
+    assertThat(count(all.get(1), "HELLO 3") + count(all.get(2), "HELLO 3")).isEqualTo(logins);
+  }
+
+  private String answerAsMemberOf(List<ScriptedNode> group, String command) {
+    if (!command.equals("SENTINEL SENTINELS m")) {
+      return answerAsSupervisor(command);
+    }
+    List<String> peers =
+        group.stream()
+            .map(peer -> "%2\r\n+ip\r\n+127.0.0.1\r\n+port\r\n+" + peer.port() + "\r\n")
+            .toList();
+    return "*" + peers.size() + "\r\n" + String.join("", peers);
+  }
+
+  private static long count(ScriptedNode node, String command) {
+    return node.commands.stream().filter(command::equals).count();
+  }
+
+  private static void awaitLists(ScriptedNode supervisor, int more) {
+    long expected = count(supervisor, "SENTINEL SENTINELS m") + more;
+    until(() -> count(supervisor, "SENTINEL SENTINELS m") >= expected);
+  }
+
+  @Test
+  void replicaOfADeadSourceIsForgottenWithItsConnection() throws Exception {
+    ScriptedNode replica = open(new ScriptedNode(sockets, c -> unlessStopped(bulk("role:slave"))));
+    String info = "role:master\r\nslave0:ip=127.0.0.1,port=" + replica.port() + ",state=online";
+    ScriptedNode source = open(new ScriptedNode(sockets, c -> unlessStopped(bulk(info))));
+    String link = "--source-pass p --standby-port %d --source-server 127.0.0.1:%d";
+    startProxy(startMaster(OK), link.formatted(FreePorts.next(), source.port()).split(" "));
+    until(() -> replica.commands.contains("INFO"));
+
+    stopped.set(true);
+    until(() -> count(source, "AUTH p") > 3);
+
+    assertThat(count(replica, "AUTH p")).isEqualTo(1);
+  }
+
+  /** A malformed reply ends the connection, and the test still sees later attempts to log in. */
+  private String unlessStopped(String reply) {
+    return stopped.get() ? "?\r\n" : reply;
+  }
+
+  /** Such a server counts the arguments before it checks the permission. */
+  @ParameterizedTest
+  @CsvSource({
+    "ERR SYNC and PSYNC are invalid with pending output, no majority",
+    "NOPERM this user has no permissions, with NOPERM"
+  })
+  void linkChecksALoginAtAHeadBeforeRedis62(String reply, String outcome) throws Exception {
+    ScriptedNode head =
+        open(
+            new ScriptedNode(
+                sockets,
+                command ->
+                    command.endsWith(" FAILOVER")
+                        ? "-ERR wrong number of arguments for 'psync' command\r\n"
+                        : command.startsWith("PSYNC")
+                            ? "-" + reply + "\r\n"
+                            : bulk("role:master")));
+    int linkPort = FreePorts.next();
+    startProxy(
+        head, "--standby-port", "" + linkPort, "--source-server", "127.0.0.1:" + head.port());
+    proxyPort = linkPort;
+
+    assertThat(call("PSYNC", "?", "-1")).contains(outcome);
   }
 
   @Test
