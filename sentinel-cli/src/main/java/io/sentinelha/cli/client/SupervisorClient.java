@@ -58,10 +58,11 @@ public final class SupervisorClient {
 
   /**
    * A client for the source of a standby. Only this profile gives it logins, because those in the
-   * environment are meant for the command's own group.
+   * environment are meant for the command's own group. A proxy has reported the addresses, so those
+   * in the profile, if any, decide where its logins go.
    *
    * @param addresses of the source's Sentinels or its lone server, with commas between them
-   * @param areSentinels whether the profile's supervisors may replace them
+   * @param areSentinels whether the profile's supervisors replace them, or must include the server
    */
   public static SupervisorClient ofSource(
       Optional<Path> file, String addresses, boolean areSentinels) {
@@ -70,12 +71,19 @@ public final class SupervisorClient {
       TlsOptions tls = new TlsOptions();
       tls.complete(profile);
       List<Endpoint> listed = profile.supervisors(Optional.empty());
-      return of(
+      List<Endpoint> used =
           areSentinels && !listed.isEmpty()
               ? listed
-              : SupervisorAddresses.parseList("the source", addresses),
-          new Access(tls::wrap, profile.login(), profile.serverLogin()),
-          Optional.empty());
+              : SupervisorAddresses.parseList("the source", addresses);
+      if (!listed.isEmpty() && !listed.containsAll(used)) {
+        throw new CommandFailedException(
+            "nothing was changed: a proxy reports the lone server %s as the source, but profile %s does not list it. If that is the source, put it into the profile's supervisors line"
+                .formatted(
+                    used.stream().filter(at -> !listed.contains(at)).findFirst().orElseThrow(),
+                    profile.file()));
+      }
+      return of(
+          used, new Access(tls::wrap, profile.login(), profile.serverLogin()), Optional.empty());
     } catch (IllegalArgumentException e) {
       throw new CommandFailedException(
           CommandFailedException.USAGE_ERROR, String.valueOf(e.getMessage()));
