@@ -67,7 +67,8 @@ source-tls yes
 {{- include "ha.sourceAccess" (list . "source-user source-pass source-sentinel-user source-sentinel-pass source-tls-ca-cert-file source-tls-cert-file source-tls-key-file") }}
 {{- end }}
 
-{{/* For standby.sh. */}}
+{{/* For standby.sh. The first line keeps the login from going to an address that a proxy reports. */}}
 {{- define "ha.sourceProfile" -}}
+supervisors {{ .Values.standby.source.server | default (join "," .Values.standby.source.sentinels) }}
 {{ include "ha.sourceAccess" (list . "server-user server-password user password cacert cert key") | trim }}
 {{- end }}

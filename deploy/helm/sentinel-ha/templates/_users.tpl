@@ -103,6 +103,9 @@ user {{ .name }} on ">{{ printf "${%s}" (include "ha.userVariable" .name) }}" {{
 sentinel announce-ip "${OWN_NAME}"
 sentinel zone "${ZONE}"
 requirepass "${REDISCLI_AUTH}"
+{{- if include "ha.signsHellos" . }}
+sentinel hello-secret "${HELLO_SECRET}"
+{{- end }}
 {{- if include "ha.usersSecret" . }}
 sentinel auth-user {{ $master }} supervisor
 sentinel auth-pass {{ $master }} "${SUPERVISOR_PASSWORD}"

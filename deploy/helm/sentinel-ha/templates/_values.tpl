@@ -84,6 +84,20 @@ defaults of an older chart, so a value that was added later may be absent with i
 {{ if regexMatch "(?im)^ *cluster[.]discovery +.?k8s" (default "" .Values.sentinel.configuration) }}true{{ end }}
 {{- end }}
 
+{{/* Whether the tag names a release that rejects hello-secret. For other images, the start script finds out. */}}
+{{- define "ha.predatesSignedHellos" -}}
+{{ if regexMatch "^v?1[.](2[.][0-9]+|3[.]0)$" (toString .Values.sentinel.image.tag) }}true{{ end }}
+{{- end }}
+
+{{/*
+Whether the chart gives the supervisors a hello-secret. An upgrade needs no intermediate step:
+supervisors that know each other also exchange hellos directly, where their login vouches for them.
+*/}}
+{{- define "ha.signsHellos" -}}
+{{- $hasOwnSecret := regexMatch "(?im)^[ \t]*(sentinel[ \t]+)?hello-secret[ \t]" (default "" .Values.sentinel.configuration) -}}
+{{ if not (or $hasOwnSecret (include "ha.predatesSignedHellos" .)) }}true{{ end }}
+{{- end }}
+
 {{/* Whether the data pods run the bundled server. */}}
 {{- define "ha.isLossless" -}}
 {{ if has .Values.writeSafety (list "lossless" "linearizable") }}true{{ end }}

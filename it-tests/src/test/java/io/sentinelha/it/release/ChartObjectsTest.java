@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -175,6 +176,38 @@ final class ChartObjectsTest {
     assertThat(manifest.filesOf(manifest.pods().get(0)).get("sentinel.conf"))
         .contains("cluster.discovery static")
         .doesNotContain("sentinel monitor", "kubernetes-label-pods");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      {}                                                                  | cache-tokens
+      replica: {enabled: false}                                           | cache-tokens
+      standby: {enabled: true, source: {server: "old:6379"}}              | cache-tokens
+      auth: {existingTokenSecret: mine}                                   | mine
+      sentinel: {image: {tag: 1.3.0}}                                     |
+      sentinel: {configuration: sentinel hello-secret 0123456789abcdefgh} |
+      """)
+  void onlySupervisorsThatCanUseItGetTheSecretForHellos(String values, @Nullable String secret)
+      throws IOException {
+    Manifest manifest = render(values);
+    JsonNode supervisor = manifest.get("StatefulSet", "cache-sentinel").at("/spec/template");
+
+    assertThat(manifest.pods())
+        .filteredOn(pod -> !pod.equals(supervisor))
+        .noneMatch(pod -> pod.toString().contains("cluster-secret"));
+    String lines = "" + manifest.filesOf(supervisor).get("sentinel-pod.conf");
+    if (secret == null) {
+      assertThat(lines).doesNotContain("hello-");
+    } else {
+      assertThat(lines).contains("sentinel hello-secret \"${HELLO_SECRET}\"");
+      assertThat(supervisor.at("/spec/containers/0/env"))
+          .filteredOn(variable -> variable.path("name").asText().equals("HELLO_SECRET"))
+          .map(variable -> variable.at("/valueFrom/secretKeyRef/name").asText())
+          .containsExactly(secret);
+    }
   }
 
   /** A Job cannot change, and a finished one does not run again. */

@@ -36,6 +36,7 @@ final class ChartScriptsTest {
       sentinel: {masterService: {enabled: false}}
       """;
   private static final String PASSWORD = "a\"b\\c&${POD}";
+  private static final String HELLO_SECRET = "0123456789abcdef";
 
   @TempDir private Path directory;
   private final NamespaceNetwork network = new NamespaceNetwork();
@@ -53,6 +54,7 @@ final class ChartScriptsTest {
       List<String> variables = new ArrayList<>(List.of("ZONE=zone" + i));
       Stream.of("REDISCLI_AUTH", "REPLICATION_PASSWORD", "SUPERVISOR_PASSWORD", "PEER_PASSWORD")
           .forEach(name -> variables.add(name + "=" + PASSWORD + name));
+      variables.add("HELLO_SECRET=" + HELLO_SECRET);
       variables.add("PASSWORD_ORDERS_1C16=" + PASSWORD);
       servers.add(
           new ChartPod(
@@ -143,12 +145,18 @@ final class ChartScriptsTest {
               .contains("6379=zone0", "6379=zone1", "6379=zone2");
         });
 
+    String id = "f".repeat(40);
+    first.call(
+        "publish __sentinel__:hello 127.0.2.9,26379,%s,0,mymaster,127.0.1.1,6379,0".formatted(id));
+
     first.script("hand-over.sh");
     first.close();
     ChartPod second = servers.get(servers.get(1).call("role").startsWith("master") ? 1 : 2);
     assertThat(asOrders(second, "incr", "orders:count")).isEqualTo("2");
     first.start();
     assertThat(readyMaster()).isSameAs(second);
+
+    assertThat(supervisors.get(0).call("sentinel sentinels mymaster")).doesNotContain(id);
 
     first.call("config set replica-priority 0");
     await(
@@ -201,7 +209,7 @@ final class ChartScriptsTest {
   }
 
   private String runWithStub(String values, String variables, String script) throws IOException {
-    stub("sentinel", "echo \"$@\"; cat");
+    stub("sentinel", "[ \"$1\" != check-config ] || exec echo \"$CHECKED\"; echo \"$@\"; cat");
     for (var file : Chart.files(Chart.render(directory, "4shop", values)).entrySet()) {
       Files.writeString(directory.resolve(file.getKey()), file.getValue());
     }
@@ -288,6 +296,25 @@ final class ChartScriptsTest {
 
     assertThat(runInSharedGroup("start-redis.sh ."))
         .contains("redis.conf --loadmodule ./json.so -");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    HELLO_SECRET + "\\r, valid, true",
+    HELLO_SECRET + ", hello-secret is not a known directive, false",
+    "short, valid, false",
+    "'', valid, false"
+  })
+  void aSupervisorGetsTheHelloSecretOnlyIfItCanStartWithIt(
+      String secret, String check, boolean isGiven) throws IOException {
+    String variables = "HELLO_SECRET=$(printf '%s') CHECKED='%s'".formatted(secret, check);
+
+    String output = runWithStub(variables, "start-sentinel.sh 2>&1");
+
+    assertThat(output.contains("sentinel hello-secret \"" + HELLO_SECRET + "\""))
+        .isEqualTo(isGiven);
+    assertThat(output.contains("hello-secret")).isEqualTo(isGiven);
+    assertThat(output.contains("Hellos are not authenticated")).isNotEqualTo(isGiven);
   }
 
   @Test

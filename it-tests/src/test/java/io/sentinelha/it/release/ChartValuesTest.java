@@ -117,6 +117,7 @@ final class ChartValuesTest {
         .contains(
             "standby-link mymaster cache-link.default.svc.cluster.local:6390",
             "source-sentinels a:26379,b:26379",
+            "supervisors a:26379,b:26379",
             "source-sentinel-user \"admin\"",
             "source-tls-ca-cert-file /source-tls/ca.crt")
         .doesNotContain("source-tls-cert-file")
