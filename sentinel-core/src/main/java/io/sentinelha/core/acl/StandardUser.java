@@ -33,9 +33,13 @@ public enum StandardUser {
       "&__sentinel__:barrier +ping +info +command +script|load +client|unblock +publish +wait",
       "&* +hello +subscribe +sentinel|proxy +sentinel|myid +sentinel|sentinels +sentinel|master"
           + " +sentinel|replicas +sentinel|get-master-addr-by-name"),
-  /** What redis_exporter documents, without the right to kill or pause clients. */
+  /**
+   * What redis_exporter documents, without the right to kill or pause clients, and without CONFIG
+   * GET. That shows masterauth, with which a client can pose as a replica, and so have the
+   * supervisors log in at an address of its choice.
+   */
   MONITOR(
-      "%R~* +ping +info +select +client|setname +client|list +config|get +slowlog +latency +memory"
+      "%R~* +ping +info +select +client|setname +client|list +slowlog +latency +memory"
           + " +scan +type +get +strlen +llen +scard +zcard +hlen +xlen +xinfo +pfcount +eval"
           + " +evalsha",
       "+ping +info +client|setname +client|list +sentinel|masters +sentinel|replicas"
