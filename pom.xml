@@ -65,7 +65,7 @@
     <netty.version>4.2.22.Final</netty.version>
     <nullaway.version>0.14.3</nullaway.version>
     <picocli.version>4.7.7</picocli.version>
-    <redisson.version>4.7.0</redisson.version>
+    <redisson.version>4.8.0</redisson.version>
     <slf4j.version>2.0.20</slf4j.version>
     <spring-data-redis.version>4.2.1</spring-data-redis.version>
     <testcontainers.version>2.0.5</testcontainers.version>

@@ -1,6 +1,6 @@
 'use strict';
 
-// Appends tokens with ioredis or node-redis; see LedgerLibrary.java.
+// Appends tokens with ioredis, iovalkey, node-redis or Valkey GLIDE; see LedgerLibrary.java.
 
 const { serve, setup } = require('./orders');
 
@@ -9,7 +9,7 @@ const { name, host, supervisors } = setup();
 const addresses = supervisors.map((port) => ({ host, port }));
 
 function ioredis() {
-  const Redis = require('ioredis');
+  const Redis = require(library);
   const redis = new Redis(route === 'proxy' ? addresses[0] : { name, sentinels: addresses });
   redis.on('error', () => {}); // It reconnects automatically; failed commands report their error.
   return async (key, id) => {
@@ -40,4 +40,19 @@ async function nodeRedis() {
   };
 }
 
-Promise.resolve(library === 'ioredis' ? ioredis() : nodeRedis()).then((write) => serve({ write }));
+async function glide() {
+  const { Batch, GlideClient, Logger } = require('@valkey/valkey-glide');
+  Logger.init('off'); // It would log between the answers.
+  // A lazy client does not give up if a busy machine delays its first connection.
+  const client = await GlideClient.createClient({ addresses, lazyConnect: true });
+  return (key, id) => {
+    if (key.endsWith('-plain')) {
+      return client.rpush(key, [id + 'a']);
+    }
+    const batch = new Batch(key.endsWith('-transaction'));
+    return client.exec(batch.rpush(key, [id + 'a']).rpush(key, [id + 'b']), true);
+  };
+}
+
+const connect = { 'node-redis': nodeRedis, glide }[library] ?? ioredis;
+Promise.resolve(connect()).then((write) => serve({ write }));

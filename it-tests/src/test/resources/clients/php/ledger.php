@@ -25,9 +25,13 @@ function address(): array
 {
     global $setup, $proxied;
     $port = $setup->supervisors[0];
-    return $proxied
-        ? [$setup->host, $port]
-        : (new RedisSentinel($setup->host, $port))->getMasterAddrByName($setup->name);
+    if ($proxied) {
+        return [$setup->host, $port];
+    }
+    $supervisor = version_compare(phpversion('redis'), '6', '<')
+        ? new RedisSentinel($setup->host, $port)
+        : new RedisSentinel(['host' => $setup->host, 'port' => $port]);
+    return $supervisor->getMasterAddrByName($setup->name);
 }
 
 function saveSession(string $token): void

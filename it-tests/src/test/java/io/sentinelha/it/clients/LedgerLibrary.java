@@ -4,6 +4,7 @@ import io.sentinelha.it.CheckedCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -17,11 +18,21 @@ enum LedgerLibrary {
   JEDIS,
   LETTUCE,
   REDISSON,
+  /** Debian's release. */
   REDIS_PY,
+  NEWER_REDIS_PY,
   IOREDIS,
+  /** A release that does not name itself. */
+  IOREDIS_5,
+  IOVALKEY,
   NODE_REDIS,
+  GLIDE,
   PHPREDIS,
+  /** Debian 12 lacks it. {@code -Dphpredis6} names its redis.so. */
+  PHPREDIS_6,
   PREDIS,
+  /** Debian 12 lacks it. {@code -Dpredis3} names a directory with Predis/autoload.php. */
+  PREDIS_3,
   LARAVEL,
   GO_REDIS_5,
   /** Debian 12 lacks it. {@code -Dgo-redis9} names a program built from ledger.go and v9.go. */
@@ -38,20 +49,40 @@ enum LedgerLibrary {
   private static final Path SOURCES = Path.of("src", "test", "resources", "clients");
   private static final Path GO_PROGRAM = Path.of("target", "clients", "go-ledger").toAbsolutePath();
   private static final String GO_9_PROGRAM = System.getProperty("go-redis9", "");
+  private static final String PHPREDIS_6_FILE = System.getProperty("phpredis6", "");
+  private static final String PREDIS_3_PATH = System.getProperty("predis3", "");
 
+  /** {@code -Dlibraries.only} selects some, by their names and with commas. */
   static List<LedgerLibrary> installed() {
-    return Stream.of(values()).filter(l -> l != GO_REDIS_9 || !GO_9_PROGRAM.isEmpty()).toList();
+    String only = System.getProperty("libraries.only", "");
+    if (!only.isEmpty()) {
+      return Stream.of(only.split(",")).map(LedgerLibrary::valueOf).toList();
+    }
+    return Stream.of(values()).filter(LedgerLibrary::isInstalled).toList();
+  }
+
+  private boolean isInstalled() {
+    return switch (this) {
+      case GO_REDIS_9 -> !GO_9_PROGRAM.isEmpty();
+      case PHPREDIS_6 -> !PHPREDIS_6_FILE.isEmpty();
+      case PREDIS_3 -> !PREDIS_3_PATH.isEmpty();
+      default -> true;
+    };
+  }
+
+  boolean hasSentinelSupport() {
+    return this != GLIDE;
   }
 
   List<Shape> shapes() {
     return switch (this) {
-      case PHPREDIS, PREDIS -> List.of(Shape.values());
+      case PHPREDIS, PHPREDIS_6, PREDIS, PREDIS_3 -> List.of(Shape.values());
       case LARAVEL -> List.of(Shape.PLAIN, Shape.TRANSACTION); // Queue::push and Queue::bulk
       default -> List.of(Shape.PLAIN, Shape.PIPELINE, Shape.TRANSACTION);
     };
   }
 
-  /** With {@code proxied}, the setup's only port is the proxy's. */
+  /** With {@code proxied}, the setup's only port is that of the proxy, or of a server. */
   SentinelClient connect(ClientSetup setup, boolean proxied) throws IOException {
     String route = proxied ? "proxy" : "sentinel";
     return switch (this) {
@@ -59,10 +90,16 @@ enum LedgerLibrary {
       case LETTUCE -> JavaLedgers.lettuce(setup, proxied);
       case REDISSON -> JavaLedgers.redisson(setup, proxied);
       case REDIS_PY -> PythonProgram.start("ledger.py", setup, route);
+      case NEWER_REDIS_PY -> PythonProgram.startWithNewerLibrary("ledger.py", setup, route);
       case IOREDIS -> NodeProgram.start("ledger.js", setup, "ioredis", route);
+      case IOREDIS_5 -> NodeProgram.start("ledger.js", setup, "ioredis-5", route);
+      case IOVALKEY -> NodeProgram.start("ledger.js", setup, "iovalkey", route);
+      case GLIDE -> NodeProgram.start("ledger.js", setup, "glide", route);
       case NODE_REDIS -> NodeProgram.start("ledger.js", setup, "node-redis", route);
       case PHPREDIS -> php("phpredis", route, setup);
+      case PHPREDIS_6 -> php("phpredis", route, setup, "-n", "-dextension=" + PHPREDIS_6_FILE);
       case PREDIS -> php("predis", route, setup);
+      case PREDIS_3 -> php("predis", route, setup, "-dinclude_path=" + PREDIS_3_PATH);
       case LARAVEL -> php("laravel", route, setup);
       case GO_REDIS_5 ->
           SubprocessClient.start(List.of(GO_PROGRAM.toString(), route), SOURCES, setup);
@@ -71,12 +108,13 @@ enum LedgerLibrary {
   }
 
   /** The read timeout is 60 s by default, and phpredis 5 can spend it on a closed connection. */
-  private static SentinelClient php(String library, String route, ClientSetup setup)
-      throws IOException {
-    String command =
-        "php -d default_socket_timeout=10 -d session.use_cookies=0 -d session.cache_limiter="
-            + " php/ledger.php %s %s".formatted(library, route);
-    return SubprocessClient.start(List.of(command.split(" ")), SOURCES, setup);
+  private static SentinelClient php(
+      String library, String route, ClientSetup setup, String... options) throws IOException {
+    List<String> command = new ArrayList<>(List.of("php", "-ddefault_socket_timeout=10"));
+    command.addAll(List.of("-dsession.use_cookies=0", "-dsession.cache_limiter="));
+    command.addAll(List.of(options));
+    command.addAll(List.of("php/ledger.php", library, route));
+    return SubprocessClient.start(command, SOURCES, setup);
   }
 
   /** Builds from the sources that Debian's package installs, without a download. */

@@ -168,11 +168,16 @@ final class LedgerWriter implements AutoCloseable {
   }
 
   private Map<String, Integer> tokensOn(int master) throws IOException {
+    return tokensOn(master, key(), shape);
+  }
+
+  /** How often the master has each token. */
+  static Map<String, Integer> tokensOn(int master, String key, Shape shape) throws IOException {
     Map<String, Integer> copies = new HashMap<>();
     var reply =
         shape == Shape.SESSION
-            ? Query.call(master, "KEYS", key() + ":*")
-            : Query.call(master, "LRANGE", key(), "0", "-1");
+            ? Query.call(master, "KEYS", key + ":*")
+            : Query.call(master, "LRANGE", key, "0", "-1");
     for (var element : RespClient.elements(reply)) {
       Matcher token = TOKEN.matcher(RespClient.text(element));
       if (token.find()) {

@@ -127,7 +127,9 @@ final class LibraryLedgersTest {
     List<Callable<LedgerWriter>> starts = new ArrayList<>();
     for (LedgerLibrary library : LIBRARIES) {
       for (LedgerLibrary.Shape shape : library.shapes()) {
-        starts.add(() -> register(new LedgerWriter(library, shape, direct, false)));
+        if (library.hasSentinelSupport()) {
+          starts.add(() -> register(new LedgerWriter(library, shape, direct, false)));
+        }
         starts.add(() -> register(new LedgerWriter(library, shape, proxied, true)));
       }
     }

@@ -20,8 +20,23 @@ final class PythonProgram {
 
   static SubprocessClient start(String script, ClientSetup setup, String... arguments)
       throws IOException {
-    List<String> command =
-        Stream.concat(Stream.of(interpreter(), script), Stream.of(arguments)).toList();
+    return startWith(interpreter(), script, setup, arguments);
+  }
+
+  /** Uses the interpreter that NEWER_PYTHON names. */
+  static SubprocessClient startWithNewerLibrary(
+      String script, ClientSetup setup, String... arguments) throws IOException {
+    String python = System.getenv().getOrDefault("NEWER_PYTHON", "");
+    if (python.isEmpty()) {
+      throw new AssertionError(
+          "NEWER_PYTHON is not set; point it to a Python with redis-py 7, or run bin/test --all");
+    }
+    return startWith(python, script, setup, arguments);
+  }
+
+  private static SubprocessClient startWith(
+      String python, String script, ClientSetup setup, String... arguments) throws IOException {
+    List<String> command = Stream.concat(Stream.of(python, script), Stream.of(arguments)).toList();
     return SubprocessClient.start(command, FOLDER, setup);
   }
 
