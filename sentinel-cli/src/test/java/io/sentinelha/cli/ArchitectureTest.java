@@ -1,12 +1,17 @@
 package io.sentinelha.cli;
 
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noFields;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 
+import com.tngtech.archunit.core.domain.JavaAccess;
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.sentinelha.core.engine.NodeInfo;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Checks that dependencies between modules point one way, with the command line on top. */
@@ -16,6 +21,15 @@ final class ArchitectureTest {
       new ClassFileImporter()
           .withImportOption(new ImportOption.DoNotIncludeTests())
           .importPackages("io.sentinelha");
+
+  private static final Set<String> SEE_INFO_TEXT =
+      Set.of(
+          "io.sentinelha.core.info.NodeFacts",
+          "io.sentinelha.core.command.InspectionCommands",
+          // These only carry the text from a reply to a view.
+          "io.sentinelha.core.engine.model.DataNode",
+          "io.sentinelha.core.engine.machine.SupervisorViewBuilder",
+          "io.sentinelha.core.status.RedisSentinelState");
 
   @Test
   void modulesDependOnThoseBelowThemAlone() {
@@ -74,6 +88,27 @@ final class ArchitectureTest {
         .dependOnClassesThat()
         .resideInAnyPackage("io.micrometer..", "io.prometheus..")
         .check(OURS);
+  }
+
+  /** All other classes ask {@code NodeFacts}. */
+  @Test
+  void onlyTheParserAndInfoCacheReadTheTextOfInfo() {
+    noClasses()
+        .that(
+            describe(
+                "neither parse INFO nor pass it on", c -> !SEE_INFO_TEXT.contains(c.getName())))
+        .should()
+        .accessTargetWhere(
+            describe("gets the text of an INFO reply", ArchitectureTest::getsInfoText))
+        .check(OURS);
+  }
+
+  private static boolean getsInfoText(JavaAccess<?> access) {
+    JavaClass owner = access.getTargetOwner();
+    boolean isText =
+        access.getName().equals("infoText")
+            || (owner.isEquivalentTo(NodeInfo.class) && access.getName().equals("text"));
+    return isText && !owner.equals(access.getOriginOwner());
   }
 
   @Test

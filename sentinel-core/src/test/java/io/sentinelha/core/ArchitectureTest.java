@@ -23,6 +23,7 @@ final class ArchitectureTest {
   private static final String CORE = "io.sentinelha.core.";
   private static final String ENGINE = CORE + "engine..";
 
+  private static final String INFO = CORE + "info..";
   private static final String WHATIF = CORE + "whatif..";
   private static final String LIFECYCLE = CORE + "lifecycle..";
 
@@ -50,7 +51,7 @@ final class ArchitectureTest {
   void theEngineKnowsOnlyValuesOfTheJdkAndQuorum() {
     classes()
         .that()
-        .resideInAnyPackage(ENGINE, WHATIF, LIFECYCLE)
+        .resideInAnyPackage(ENGINE, INFO, WHATIF, LIFECYCLE)
         .should()
         .onlyDependOnClassesThat()
         .resideInAnyPackage(
@@ -66,6 +67,7 @@ final class ArchitectureTest {
             "org.jspecify..",
             "io.sentinelha.quorum..",
             ENGINE,
+            INFO,
             WHATIF,
             LIFECYCLE)
         .check(OURS);
@@ -82,11 +84,23 @@ final class ArchitectureTest {
         .check(OURS);
   }
 
+  /** Recordings and checkpoints omit the text from which these facts come. */
+  @Test
+  void noDecisionOfTheEngineRestsOnTheTextOfInfo() {
+    noClasses()
+        .that()
+        .resideInAPackage(ENGINE)
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage(INFO)
+        .check(OURS);
+  }
+
   @Test
   void theEngineHasNoThreadsProcessesOrChanceOfItsOwn() {
     noClasses()
         .that()
-        .resideInAnyPackage(ENGINE, WHATIF, LIFECYCLE)
+        .resideInAnyPackage(ENGINE, INFO, WHATIF, LIFECYCLE)
         .should()
         .dependOnClassesThat(
             describe("touch the world", c -> WORLD.contains(c.getName()) || isExecutor(c)))
@@ -101,7 +115,7 @@ final class ArchitectureTest {
   void theEngineAsksNoClockAndMakesNothingUp() {
     noClasses()
         .that()
-        .resideInAnyPackage(ENGINE, WHATIF, LIFECYCLE)
+        .resideInAnyPackage(ENGINE, INFO, WHATIF, LIFECYCLE)
         .should()
         .callCodeUnitWhere(describe("ask for what only the shell may tell", this::asksTheWorld))
         .orShould()
@@ -132,6 +146,8 @@ final class ArchitectureTest {
         .consideringOnlyDependenciesInAnyPackage("io.sentinelha.core..")
         .layer("engine")
         .definedBy(ENGINE)
+        .layer("info")
+        .definedBy(INFO)
         .layer("whatif")
         .definedBy(WHATIF)
         .layer("lifecycle")
@@ -172,6 +188,8 @@ final class ArchitectureTest {
         .mayOnlyBeAccessedByLayers("runtime")
         .whereLayer("history")
         .mayOnlyBeAccessedByLayers("runtime")
+        .whereLayer("info")
+        .mayOnlyBeAccessedByLayers("whatif", "lifecycle", "status", "runtime")
         .whereLayer("whatif")
         .mayOnlyBeAccessedByLayers("lifecycle", "status", "command", "runtime")
         .whereLayer("lifecycle")

@@ -15,6 +15,7 @@ import io.sentinelha.cli.client.ProgressBar;
 import io.sentinelha.cli.client.Terminal;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.TextValidator;
+import io.sentinelha.core.info.NodeFacts;
 import io.sentinelha.resp.file.AtomicFile;
 import io.sentinelha.resp.file.FileOps;
 import io.sentinelha.resp.lines.IoReason;
@@ -192,17 +193,17 @@ public final class BackupCommand extends ClientCommand {
   }
 
   /** The INFO reply of each node that answers. With --from, even the master may be down. */
-  private Map<Endpoint, String> survey(GroupAddresses addresses) {
+  private Map<Endpoint, NodeFacts> survey(GroupAddresses addresses) {
     Set<Endpoint> all = new LinkedHashSet<>(List.of(addresses.master()));
     all.addAll(addresses.nodes());
-    Map<Endpoint, String> replies = new LinkedHashMap<>();
+    Map<Endpoint, NodeFacts> replies = new LinkedHashMap<>();
     all.forEach(address -> info(address).ifPresent(info -> replies.put(address, info)));
     return replies;
   }
 
-  private Optional<String> info(Endpoint address) {
+  private Optional<NodeFacts> info(Endpoint address) {
     try (NodeConnection node = target.openDataNode(address)) {
-      return Optional.of(node.infoText());
+      return Optional.of(node.facts());
     } catch (IOException e) {
       return Optional.empty();
     }
@@ -216,7 +217,7 @@ public final class BackupCommand extends ClientCommand {
       List<NodeConnection> candidates = new ArrayList<>(group.replicas());
       // Prefer a format that all nodes load, and then spare the replicas that may be promoted.
       candidates.sort(
-          Comparator.comparing((NodeConnection node) -> !worth.allLoadSnapshotOf(node.infoText()))
+          Comparator.comparing((NodeConnection node) -> !worth.allLoadSnapshotOf(node.facts()))
               .thenComparing(node -> node.info().priority().orElse(0) != 0));
       for (NodeConnection replica : candidates) {
         try {

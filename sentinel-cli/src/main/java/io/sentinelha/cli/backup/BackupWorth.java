@@ -2,6 +2,7 @@ package io.sentinelha.cli.backup;
 
 import io.sentinelha.cli.client.CommandFailedException;
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.info.NodeFacts;
 import io.sentinelha.core.status.RdbCompatibility;
 import io.sentinelha.server.rdb.RdbScanner;
 import io.sentinelha.server.rdb.RdbVersion;
@@ -19,7 +20,7 @@ import java.util.OptionalInt;
  *
  * @param nodes the INFO reply of each node that answered
  */
-record BackupWorth(Map<Endpoint, String> nodes) {
+record BackupWorth(Map<Endpoint, NodeFacts> nodes) {
 
   private static final int SHRINK_FACTOR = 10;
 
@@ -27,8 +28,9 @@ record BackupWorth(Map<Endpoint, String> nodes) {
   private static final long LARGE_BYTES = 1 << 20;
 
   /** Whether every node can load the snapshots of this one. */
-  boolean allLoadSnapshotOf(String info) {
-    return nodes.values().stream().allMatch(node -> RdbCompatibility.loadsSnapshotOf(node, info));
+  boolean allLoadSnapshotOf(NodeFacts source) {
+    return nodes.values().stream()
+        .allMatch(node -> RdbCompatibility.loadsSnapshotOf(node, source.server().version()));
   }
 
   /** Names a node that cannot load this version, with its release. */

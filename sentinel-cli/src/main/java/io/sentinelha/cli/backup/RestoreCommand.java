@@ -127,7 +127,7 @@ public final class RestoreCommand extends ClientCommand {
       List<SurveyedNode> nodes = SurveyedNode.all(group);
       scope = scope(group.master(), nodes);
       guard = SourceGuard.of(files.get(0), nodes);
-      aof = new AofConversion(group.master().stats().valkeyVersion().isPresent(), err());
+      aof = new AofConversion(group.master().facts().server().valkeyVersion().isPresent(), err());
     }
     try (BackupFile file = new RestoreSource(files.get(0), aof, force, err()).open()) {
       BackupContents contents = BackupContents.verify(file, scope, err());
@@ -158,7 +158,7 @@ public final class RestoreCommand extends ClientCommand {
   }
 
   private RestoreScope scope(NodeConnection master, List<SurveyedNode> nodes) {
-    long micros = master.stats().timeMicros();
+    long micros = master.facts().server().timeMicros();
     return new RestoreScope(
         match.map(pattern -> Glob.of(Bytes.utf8(pattern))),
         database,

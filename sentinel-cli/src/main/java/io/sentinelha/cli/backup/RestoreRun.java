@@ -169,7 +169,7 @@ final class RestoreRun implements RestoreSession.Listener {
   }
 
   private Checkpoint send(NodeConnection master) throws IOException {
-    evictedBefore.putIfAbsent(runId(master), master.stats().evictedKeys());
+    evictedBefore.putIfAbsent(runId(master), master.facts().keyspace().evictedKeys());
     log.rewindTo(master.info());
     RestoreSession session = new RestoreSession(plan, master, this);
     Optional<Checkpoint> last = log.last();
@@ -232,7 +232,8 @@ final class RestoreRun implements RestoreSession.Listener {
     if (!master.isMaster()) {
       throw new IOException("it is no longer the master");
     }
-    long evicted = master.stats().evictedKeys() - evictedBefore.getOrDefault(runId(master), 0L);
+    long evicted =
+        master.facts().keyspace().evictedKeys() - evictedBefore.getOrDefault(runId(master), 0L);
     if (evicted > 0) {
       problems.add(
           "the master evicted %s meanwhile; raise maxmemory, and restore again"

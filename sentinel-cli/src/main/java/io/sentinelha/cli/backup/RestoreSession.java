@@ -112,7 +112,7 @@ final class RestoreSession {
     master.refresh();
     // Until the old keys are freed, they count against maxmemory.
     Poll poll = Poll.every(POLL);
-    while (master.stats().maxMemory() > 0 && master.stats().pendingFrees() > 0) {
+    while (master.facts().memory().limit() > 0 && master.facts().memory().pendingFrees() > 0) {
       poll.pause();
       master.refresh();
     }

@@ -7,12 +7,14 @@ import io.sentinelha.cli.client.NodeConnection;
 import io.sentinelha.cli.client.Poll;
 import io.sentinelha.cli.client.ProgressBar;
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.info.NodeFacts;
+import io.sentinelha.core.info.NodeFacts.Outcome;
+import io.sentinelha.core.info.NodeFacts.Persistence;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -47,9 +49,9 @@ record SnapshotRenewal(GroupAddresses addresses, Duration timeout, ProgressBar b
 
   private Optional<String> renew(SurveyedNode surveyed) throws IOException {
     NodeConnection node = surveyed.connection();
-    Map<String, String> state = persistence(node);
-    if ("1".equals(state.get("aof_enabled"))) {
-      return "ok".equals(state.get("aof_last_write_status"))
+    Persistence state = persistence(node);
+    if (state.aof().isOn()) {
+      return state.aof().lastWrite() == Outcome.OK
           ? Optional.empty()
           : Optional.of("it cannot write its append-only file");
     }
@@ -67,12 +69,12 @@ record SnapshotRenewal(GroupAddresses addresses, Duration timeout, ProgressBar b
         return Optional.of("another save outlasted --timeout");
       }
     }
-    for (state = persistence(node); isSaving(state); state = persistence(node)) {
+    for (state = persistence(node); state.snapshots().isSaving(); state = persistence(node)) {
       if (!poll.awaitNext()) {
         return Optional.of("its save outlasted --timeout");
       }
     }
-    return "ok".equals(state.get("rdb_last_bgsave_status"))
+    return state.snapshots().lastSave() == Outcome.OK
         ? Optional.empty()
         : Optional.of("BGSAVE failed");
   }
@@ -94,11 +96,7 @@ record SnapshotRenewal(GroupAddresses addresses, Duration timeout, ProgressBar b
     return true;
   }
 
-  private static boolean isSaving(Map<String, String> state) {
-    return "1".equals(state.get("rdb_bgsave_in_progress"));
-  }
-
-  private static Map<String, String> persistence(NodeConnection node) throws IOException {
-    return RespClient.info(node.call("INFO", "persistence"));
+  private static Persistence persistence(NodeConnection node) throws IOException {
+    return NodeFacts.parse(RespClient.text(node.call("INFO", "persistence"))).persistence();
   }
 }

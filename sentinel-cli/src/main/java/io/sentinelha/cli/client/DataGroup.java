@@ -53,7 +53,8 @@ public final class DataGroup implements AutoCloseable {
         group.missing.put(node, Connection.reason(e));
       }
     }
-    boolean mayBeReplaced = !otherMasters.isEmpty() && group.master.stats().replicas() == 0;
+    boolean mayBeReplaced =
+        !otherMasters.isEmpty() && group.master.facts().replication().replicas() == 0;
     if (!group.master.isMasterOrHead(group.standbyLink()) || mayBeReplaced) {
       group.close();
       throw new CommandFailedException(

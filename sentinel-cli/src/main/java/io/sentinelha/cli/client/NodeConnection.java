@@ -3,6 +3,7 @@ package io.sentinelha.cli.client;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.Role;
+import io.sentinelha.core.info.NodeFacts;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.time.Duration;
@@ -17,7 +18,6 @@ public final class NodeConnection extends Connection {
   private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
   private NodeInfo info = NodeInfo.parse("");
-  private NodeStats stats = NodeStats.parse("");
 
   NodeConnection(Endpoint address, Encryption tls) throws IOException {
     super(address, tls, TIMEOUT);
@@ -25,21 +25,15 @@ public final class NodeConnection extends Connection {
 
   /** Reads INFO again. */
   public void refresh() throws IOException {
-    String text = RespClient.text(call("INFO"));
-    info = NodeInfo.parse(text);
-    stats = NodeStats.parse(text);
+    info = NodeInfo.parse(RespClient.text(call("INFO")));
   }
 
   public NodeInfo info() {
     return info;
   }
 
-  public NodeStats stats() {
-    return stats;
-  }
-
-  public String infoText() {
-    return info.text();
+  public NodeFacts facts() {
+    return NodeFacts.of(info);
   }
 
   public boolean isMaster() {

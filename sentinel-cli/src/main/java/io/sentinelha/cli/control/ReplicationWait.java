@@ -4,7 +4,11 @@ import io.sentinelha.cli.client.CommandFailedException;
 import io.sentinelha.cli.client.GroupStatus;
 import io.sentinelha.cli.client.Poll;
 import io.sentinelha.cli.client.SupervisorClient;
+import io.sentinelha.core.info.ListedReplica;
+import io.sentinelha.core.info.NodeFacts;
 import io.sentinelha.core.status.RemedyCommands;
+import io.sentinelha.resp.RespValue;
+import io.sentinelha.resp.client.RespClient;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -72,8 +76,16 @@ record ReplicationWait(
   }
 
   private boolean isSyncing() {
-    String all = supervisor.request("INFO-CACHE", before.name()).items().toString();
-    return all.contains("master_sync_in_progress:1") || all.contains("state=wait_bgsave");
+    return showsFullSync(supervisor.request("INFO-CACHE", before.name()).value());
+  }
+
+  /** Searches the nested INFO-CACHE reply. */
+  private static boolean showsFullSync(RespValue cached) {
+    NodeFacts node = NodeFacts.parse(RespClient.text(cached));
+    return node.upstream().isSyncing()
+        || node.replication().listed().stream()
+            .anyMatch(line -> line.state() == ListedReplica.State.AWAITS_SNAPSHOT)
+        || RespClient.elements(cached).stream().anyMatch(ReplicationWait::showsFullSync);
   }
 
   /** The master, and the replicas that replicate from it. */

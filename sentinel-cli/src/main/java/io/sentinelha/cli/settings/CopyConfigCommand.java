@@ -3,6 +3,7 @@ package io.sentinelha.cli.settings;
 import io.sentinelha.cli.client.CommandFailedException;
 import io.sentinelha.cli.settings.NodeChange.Edit;
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.info.NodeFacts;
 import io.sentinelha.core.status.SettingDrift;
 import io.sentinelha.core.status.SettingDrift.Difference;
 import io.sentinelha.core.status.UserDrift;
@@ -192,9 +193,9 @@ public final class CopyConfigCommand extends GroupChangeCommand {
     for (UserDrift.Difference difference :
         UserDrift.between(
             source.userLines(),
-            source.surveyed().text(),
+            NodeFacts.of(source.surveyed()),
             node.userLines(),
-            node.surveyed().text())) {
+            NodeFacts.of(node.surveyed()))) {
       String user = difference.user();
       if (difference.isAccepted(survey.policy().accepted(), source.address(), node.address())) {
         plan.step(

@@ -4,6 +4,7 @@ import io.sentinelha.cli.client.DataGroup;
 import io.sentinelha.cli.client.NodeConnection;
 import io.sentinelha.cli.client.Progress;
 import io.sentinelha.core.acl.AclRules;
+import io.sentinelha.core.info.NodeFacts;
 import io.sentinelha.core.status.SettingDrift.NodeSettings;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
@@ -57,14 +58,14 @@ final class NodeState extends GroupMember {
   }
 
   NodeSettings settings() {
-    return new NodeSettings(settings, surveyed().text());
+    return new NodeSettings(settings, NodeFacts.of(surveyed()));
   }
 
   /** The settings as they would be after a change. */
   NodeSettings settingsWith(Map<String, String> changes) {
     Map<String, String> after = new HashMap<>(settings);
     after.putAll(changes);
-    return new NodeSettings(after, surveyed().text());
+    return new NodeSettings(after, NodeFacts.of(surveyed()));
   }
 
   /** Empty if the node lacks the setting. */
@@ -115,7 +116,7 @@ final class NodeState extends GroupMember {
   }
 
   boolean hasConfigFile() {
-    return surveyed().text().lines().noneMatch("config_file:"::equals);
+    return !NodeFacts.of(surveyed()).server().lacksConfigFile();
   }
 
   /** Whether saving the change needs CONFIG REWRITE. */

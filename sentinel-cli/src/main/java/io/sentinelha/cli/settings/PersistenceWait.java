@@ -98,6 +98,6 @@ record PersistenceWait(NodeState node, Progress progress) {
 
   private PersistenceState state() throws IOException {
     node.refresh();
-    return PersistenceState.parse(node.connection().infoText());
+    return new PersistenceState(node.connection().facts());
   }
 }

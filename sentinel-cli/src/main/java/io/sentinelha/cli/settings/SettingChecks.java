@@ -66,7 +66,7 @@ final class SettingChecks {
 
   private static Optional<String> limit(String name, String value, List<NodeState> nodes) {
     long number = value.matches("\\d{1,15}") ? Long.parseLong(value) : -1;
-    long replicas = nodes.get(0).connection().stats().replicas();
+    long replicas = nodes.get(0).connection().facts().replication().replicas();
     return switch (name) {
       case "replica-priority" ->
           number == 0
@@ -112,7 +112,8 @@ final class SettingChecks {
   }
 
   private static long connections(NodeState node) {
-    return node.connection().stats().clients() + node.connection().stats().replicas();
+    return node.connection().facts().clients().connected()
+        + node.connection().facts().replication().replicas();
   }
 
   /** Says why a node would lose data with these settings. */

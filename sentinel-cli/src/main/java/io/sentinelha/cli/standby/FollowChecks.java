@@ -1,7 +1,8 @@
 package io.sentinelha.cli.standby;
 
 import io.sentinelha.cli.client.Amounts;
-import io.sentinelha.cli.client.NodeStats;
+import io.sentinelha.core.info.NodeFacts;
+import io.sentinelha.core.info.ServerVersion;
 import io.sentinelha.core.status.RdbCompatibility;
 import io.sentinelha.quorum.standby.SourceFacts;
 import java.util.ArrayList;
@@ -18,23 +19,23 @@ final class FollowChecks {
   private FollowChecks() {}
 
   /** Why it could not; each reason continues a sentence that begins with the node's address. */
-  static List<String> obstacles(String info, SourceFacts source) {
+  static List<String> obstacles(NodeFacts node, SourceFacts source) {
     List<String> found = new ArrayList<>();
-    NodeStats stats = NodeStats.parse(info);
-    if (!source.runId().isEmpty() && info.contains("run_id:" + source.runId())) {
+    long limit = node.memory().limit();
+    if (!source.runId().isEmpty() && source.runId().equals(node.server().runId())) {
       found.add("is the source's master itself: correct source-sentinels or source-server");
     }
-    String version = source.server().replaceFirst("^(\\w+) ", "$1_version:");
-    if (!RdbCompatibility.loadsSnapshotOf(info, version)) {
+
+    if (!RdbCompatibility.loadsSnapshotOf(node, ServerVersion.named(source.server()))) {
       found.add("cannot load a snapshot of " + source.server() + ": upgrade it first");
     }
     Stream.of(source.modules().split(",", -1))
-        .filter(module -> !BUILT_IN.contains(module) && !stats.modules().contains(module))
+        .filter(module -> !BUILT_IN.contains(module) && !node.server().modules().contains(module))
         .forEach(module -> found.add("lacks the source's module " + module + ": load it first"));
-    if (stats.maxMemory() > 0 && stats.maxMemory() < source.dataBytes()) {
+    if (limit > 0 && limit < source.dataBytes()) {
       found.add(
           "has a maxmemory of %s, and the source's data takes %s: raise it with 'sentinel set-server'"
-              .formatted(Amounts.bytes(stats.maxMemory()), Amounts.bytes(source.dataBytes())));
+              .formatted(Amounts.bytes(limit), Amounts.bytes(source.dataBytes())));
     }
     return found;
   }

@@ -124,14 +124,17 @@ final class FollowCommand extends ClientCommand {
           nodes.all().stream()
               .flatMap(
                   node ->
-                      FollowChecks.obstacles(node.infoText(), source).stream()
+                      FollowChecks.obstacles(node.facts(), source).stream()
                           .map(why -> node.address() + " " + why))
               .toList();
       if (!obstacles.isEmpty()) {
         throw new CommandFailedException("nothing was changed:\n" + String.join("\n", obstacles));
       }
       long keys =
-          nodes.all().stream().mapToLong(n -> n.stats().keysIn(Optional.empty())).max().orElse(0);
+          nodes.all().stream()
+              .mapToLong(n -> n.facts().keyspace().keysIn(Optional.empty()))
+              .max()
+              .orElse(0);
       if (keys == 0) {
         return Optional.empty();
       }

@@ -47,17 +47,14 @@ record TakeOverChecks(List<String> objections, List<String> warnings) {
     } else {
       checks.compareUsers(
           UserDrift.between(
-              source.texts("ACL", "LIST"),
-              source.infoText(),
-              head.texts("ACL", "LIST"),
-              head.infoText()),
+              source.texts("ACL", "LIST"), source.facts(), head.texts("ACL", "LIST"), head.facts()),
           RespClient.text(source.call("CLIENT", "LIST")));
     }
     return checks;
   }
 
   private static NodeSettings settingsOf(NodeConnection node) throws IOException {
-    return new NodeSettings(node.settings("*"), node.infoText());
+    return new NodeSettings(node.settings("*"), node.facts());
   }
 
   void compareSettings(NodeSettings source, NodeSettings head) {

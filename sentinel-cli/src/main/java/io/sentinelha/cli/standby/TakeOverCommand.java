@@ -19,7 +19,6 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -46,9 +45,6 @@ final class TakeOverCommand extends ClientCommand {
       "the source may be stopped, so that no group takes writes. Run the command again, or with --abort";
 
   /** Redis counts the commands of its master that have failed on it. */
-  private static final Pattern FAILED_COMMANDS =
-      Pattern.compile("(?m)^unexpected_error_replies:[1-9]");
-
   private static final long MAX_LAG_MILLIS = 5_000;
 
   @Mixin private MasterName.Required master = new MasterName.Required();
@@ -190,7 +186,7 @@ final class TakeOverCommand extends ClientCommand {
 
   private void check(Nodes own, Source source) {
     NodeConnection head = own.master();
-    if (head.info().isIncomplete() || FAILED_COMMANDS.matcher(head.infoText()).find()) {
+    if (head.info().isIncomplete() || head.facts().upstream().failedCommands() > 0) {
       throw new CommandFailedException(
           "nothing was changed: the head %s has skipped a command of the source, so its data differs. Its log names the command. Upgrade the nodes or load the missing module; then run 'sentinel standby promote' and 'sentinel standby follow --discard' for a full sync"
               .formatted(head.address()));

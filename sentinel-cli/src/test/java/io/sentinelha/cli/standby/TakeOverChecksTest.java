@@ -2,6 +2,7 @@ package io.sentinelha.cli.standby;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.core.info.NodeFacts;
 import io.sentinelha.core.status.SettingDrift.NodeSettings;
 import io.sentinelha.core.status.UserDrift.Difference;
 import java.util.ArrayList;
@@ -24,7 +25,8 @@ final class TakeOverChecksTest {
   }
 
   private void compare(Map<String, String> source, Map<String, String> head) {
-    checks.compareSettings(new NodeSettings(source, ""), new NodeSettings(head, ""));
+    checks.compareSettings(
+        new NodeSettings(source, NodeFacts.parse("")), new NodeSettings(head, NodeFacts.parse("")));
   }
 
   @Test

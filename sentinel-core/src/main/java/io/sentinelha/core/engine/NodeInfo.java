@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.function.BiConsumer;
 
 /**
  * The parsed fields of an INFO reply from a data node or a peer. A missing field is empty, so that
@@ -37,7 +38,7 @@ import java.util.OptionalLong;
  *     empty if it cannot make promises
  * @param keys in all databases
  * @param goodReplicas {@code min_slaves_good_slaves}
- * @param text the raw reply
+ * @param text the raw reply; no decision of the engine may depend on it
  * @param changes writes since the last snapshot; replication pings and PUBLISH do not count
  * @param isFailingOver whether a FAILOVER command is pending, so that it refuses REPLICAOF
  * @param synchronizing those of the replicas that await or receive a full sync
@@ -88,8 +89,13 @@ public record NodeInfo(
 
   /** Parses an INFO reply and skips malformed lines. */
   public static NodeInfo parse(String text) {
+    return parse(text, (name, value) -> {});
+  }
+
+  /** The same, and passes on the name and value of every field. */
+  public static NodeInfo parse(String text, BiConsumer<String, String> eachField) {
     Parser parser = new Parser();
-    text.lines().forEach(parser::line);
+    text.lines().forEach(line -> parser.line(line, eachField));
     return parser.finish(text);
   }
 
@@ -136,7 +142,7 @@ public record NodeInfo(
     private OptionalLong keys = OptionalLong.empty();
     private long expiring;
 
-    void line(String line) {
+    void line(String line, BiConsumer<String, String> eachField) {
       int colon = line.indexOf(':');
       if (colon <= 0) {
         if (line.equals(KEYSPACE)) {
@@ -147,6 +153,7 @@ public record NodeInfo(
       String key = line.substring(0, colon);
       String value = line.substring(colon + 1);
       fields.put(key, value);
+      eachField.accept(key, value);
       attachedReplica(key, value);
       database(key, value);
       rememberedView(key, value);

@@ -5,6 +5,7 @@ import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.core.info.NodeFacts;
 import io.sentinelha.core.status.DriftFindings;
 import io.sentinelha.core.status.DriftFindings.NodeReplies;
 import io.sentinelha.core.status.Finding;
@@ -175,7 +176,7 @@ final class DriftProbe {
               return new NodeReplies(
                   node.address(),
                   !priority.equals("0"),
-                  new NodeSettings(settings, node.infoText()),
+                  new NodeSettings(settings, NodeFacts.of(node)),
                   users);
             });
   }

@@ -2,11 +2,12 @@ package io.sentinelha.core.runtime;
 
 import io.sentinelha.core.acl.NodePermission;
 import io.sentinelha.core.engine.Endpoint;
-import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PeerView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.core.info.NodeFacts;
+import io.sentinelha.core.info.NodeFacts.Voting;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -78,8 +79,9 @@ final class HealthProbe {
     Set<Endpoint> inTilt = new HashSet<>();
     infos.forEach(
         (peer, info) -> {
-          abstains.put(peer, NodeInfo.parse(info).abstains());
-          if (info.contains("sentinelha_votes_in_tilt:1")) {
+          Voting voting = NodeFacts.parse(info).voting();
+          abstains.put(peer, voting.abstains());
+          if (voting.isInTilt()) {
             inTilt.add(peer);
           }
         });

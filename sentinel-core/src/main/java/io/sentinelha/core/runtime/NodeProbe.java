@@ -4,6 +4,7 @@ import io.sentinelha.core.acl.NodePermission;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.core.info.NodeFacts;
 import io.sentinelha.core.link.Answer;
 import io.sentinelha.core.link.LettuceLinks;
 import io.sentinelha.core.status.NodeConfig;
@@ -53,7 +54,7 @@ record NodeProbe(LettuceLinks links, Executor engineThread) {
                     node.address(),
                     node.isDown(),
                     node.priority(),
-                    node.infoText(),
+                    NodeFacts.of(node),
                     replies,
                     errors,
                     certificate));

@@ -1,13 +1,12 @@
 package io.sentinelha.core.runtime;
 
+import io.sentinelha.core.info.NodeFacts;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Decides which clients to disconnect from one demoted master. It has no clock and does no I/O: its
@@ -41,8 +40,6 @@ final class StrandedClients {
 
   /** Redis scans all its clients for each CLIENT KILL ID. */
   private static final int MAX_KILLS_BY_ID = 1_000;
-
-  private static final Pattern READONLY = Pattern.compile("errorstat_READONLY:count=(\\d{1,18})");
 
   private record Client(String id, String name, long ageSeconds, String lastCommand) {
 
@@ -115,9 +112,9 @@ final class StrandedClients {
   }
 
   private boolean hasRisen(String errorStats) {
-    Matcher count = READONLY.matcher(errorStats);
+
     long before = errors;
-    errors = count.find() ? Long.parseLong(count.group(1)) : 0;
+    errors = NodeFacts.parse(errorStats).clients().readOnlyErrors();
     return errors > before;
   }
 

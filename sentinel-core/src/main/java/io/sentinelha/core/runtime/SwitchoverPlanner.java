@@ -11,6 +11,8 @@ import io.sentinelha.core.engine.switchover.SwitchoverFacts;
 import io.sentinelha.core.engine.switchover.SwitchoverPlan;
 import io.sentinelha.core.engine.switchover.TargetRequest;
 import io.sentinelha.core.engine.switchover.Waiver;
+import io.sentinelha.core.info.NodeFacts;
+import io.sentinelha.core.info.NodeFacts.Handover;
 import io.sentinelha.core.whatif.Confirmations;
 import io.sentinelha.core.whatif.StopVerdict;
 import io.sentinelha.core.whatif.Successors;
@@ -23,7 +25,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,12 +35,6 @@ import org.slf4j.LoggerFactory;
 final class SwitchoverPlanner {
 
   private static final Logger log = LoggerFactory.getLogger("sentinel");
-
-  /** How much longer a bundled master that is stopping would wait for its replicas. */
-  private static final Pattern PATIENCE = Pattern.compile("(?m)^hand_over_wait_milliseconds:[1-9]");
-
-  /** In the INFO of a bundled master only while it is asking for a handover. */
-  private static final Pattern STOPPING = Pattern.compile("(?m)^hand_over_wait_milliseconds:");
 
   private static final long INFO_TIMEOUT_MILLIS = 1_000;
 
@@ -94,7 +89,10 @@ final class SwitchoverPlanner {
     info.completeOnTimeout(Optional.empty(), INFO_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
         .thenAccept(
             reply -> {
-              if (reply.orElse(List.of()).stream().anyMatch(STOPPING.asPredicate())) {
+              if (NodeFacts.parse(String.join("\n", reply.orElse(List.of())))
+                  .handover()
+                  .millisLeft()
+                  .isPresent()) {
                 handOver(request, asked);
               } else {
                 stopping.remove(request.link());
@@ -176,11 +174,10 @@ final class SwitchoverPlanner {
   private boolean isWorthWaiting(Confirmations group, long asked) {
     NodeView master = group.master().node();
     boolean isRunning = master.link().connected() && !master.isDown();
+    Handover handover = NodeFacts.of(master).handover();
     // An INFO from before the request does not show the master's patience yet.
     boolean isPatient =
-        master.infoAt() < asked
-            ? master.infoText().contains("hand_over_on_shutdown:1")
-            : PATIENCE.matcher(master.infoText()).find();
+        master.infoAt() < asked ? handover.isEnabled() : handover.millisLeft().orElse(0) > 0;
     return isRunning && isPatient && verdict(group.provenSince(asked)).isNo();
   }
 

@@ -1,6 +1,8 @@
 package io.sentinelha.core.status;
 
 import io.sentinelha.core.acl.AclRules;
+import io.sentinelha.core.info.NodeFacts;
+import io.sentinelha.core.info.ServerVersion;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -38,11 +40,10 @@ public enum AofReplay {
   /**
    * Judges one server.
    *
-   * @param info its reply to INFO
    * @param defaultUser the rules of its user {@code default}
    */
-  public static AofReplay of(String info, AclRules defaultUser) {
-    if (!ServerVersion.parse(info).map(ServerVersion::checksRightsInAof).orElse(false)) {
+  public static AofReplay of(NodeFacts node, AclRules defaultUser) {
+    if (!node.server().version().map(ServerVersion::checksRightsInAof).orElse(false)) {
       return COMPLETE;
     }
     return defaultUser

@@ -57,7 +57,7 @@ final class AofReplayFindings {
 
   private static AofReplay replay(NodeReplies node) {
     return user(node)
-        .map(user -> AofReplay.of(node.settings().info(), user))
+        .map(user -> AofReplay.of(node.settings().facts(), user))
         .orElse(AofReplay.COMPLETE);
   }
 
@@ -69,7 +69,7 @@ final class AofReplayFindings {
   private static boolean hasFile(NodeReplies node) {
     String setting = node.settings().get("appendonly");
     return setting.isEmpty()
-        ? node.settings().info().contains("aof_enabled:1")
+        ? node.settings().facts().persistence().aof().isOn()
         : setting.equals("yes");
   }
 }

@@ -135,7 +135,7 @@ public record DriftFindings(
     Map<String, String> tolerated = new HashMap<>(replica.settings().settings());
     reported.forEach(difference -> tolerated.put(difference.name(), difference.wanted()));
     return SettingDrift.dataLoss(
-        new NodeSettings(tolerated, master.settings().info()), replica.settings());
+        new NodeSettings(tolerated, master.settings().facts()), replica.settings());
   }
 
   private static Optional<String> settingsText(
@@ -159,7 +159,7 @@ public record DriftFindings(
       return List.of();
     }
     return UserDrift.between(
-            master.users(), master.settings().info(), replica.users(), replica.settings().info())
+            master.users(), master.settings().facts(), replica.users(), replica.settings().facts())
         .stream()
         .filter(user -> !user.isAccepted(accepted, master.address(), replica.address()))
         .toList();

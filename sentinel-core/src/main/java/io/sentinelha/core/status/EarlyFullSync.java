@@ -2,6 +2,7 @@ package io.sentinelha.core.status;
 
 import static java.util.stream.Collectors.joining;
 
+import io.sentinelha.core.info.ServerVersion;
 import io.sentinelha.core.status.DriftFindings.NodeReplies;
 import io.sentinelha.core.status.SettingDrift.NodeSettings;
 import java.util.LinkedHashMap;
@@ -72,7 +73,9 @@ public final class EarlyFullSync {
   private static Map<String, String> neededChanges(NodeSettings node, int replicas) {
     Map<String, String> changes = new TreeMap<>();
     boolean isBundled =
-        ServerVersion.parse(node.info())
+        node.facts()
+            .server()
+            .version()
             .filter(version -> version.product() == ServerVersion.Product.BUNDLED)
             .isPresent();
     if ((isBundled && node.get("save").isEmpty()) || !node.get("appendonly").equals("no")) {

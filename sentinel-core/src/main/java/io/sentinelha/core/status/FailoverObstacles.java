@@ -1,7 +1,6 @@
 package io.sentinelha.core.status;
 
 import io.sentinelha.core.engine.Endpoint;
-import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.QuorumCheck;
 import io.sentinelha.core.engine.Restraint;
 import io.sentinelha.core.engine.RestraintFactory;
@@ -10,6 +9,7 @@ import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PeerView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.core.info.NodeFacts;
 import io.sentinelha.core.status.Finding.Impact;
 import io.sentinelha.core.whatif.Confirmations;
 import io.sentinelha.quorum.Ballot;
@@ -248,7 +248,7 @@ record FailoverObstacles(
   }
 
   private Finding noneKnown() {
-    List<Endpoint> attached = NodeInfo.parse(master.node().infoText()).replicas();
+    List<Endpoint> attached = NodeFacts.of(master.node()).replication().addresses();
     if (attached.isEmpty() && (master.node().isDown() || Confirmations.awaitsTerm(master.node()))) {
       // A new replica would copy a master that may have lost the group's data.
       return FindingCode.NO_REPLICA.critical(

@@ -4,17 +4,16 @@ import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.HostName;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.TextValidator;
+import io.sentinelha.core.info.NodeFacts;
+import io.sentinelha.core.info.NodeFacts.Upstream;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /**
  * Adds what is known about DNS to a finding about a failed connection to a host name. A name that
  * does not resolve, or has an old address, looks like a dead server or a firewall.
  */
 final class HostNameHints {
-
-  private static final Pattern MASTER_HOST = Pattern.compile("(?m)^master_host:(\\S+)");
 
   private HostNameHints() {}
 
@@ -25,14 +24,11 @@ final class HostNameHints {
           ? finding
           : ofUnreachable(facts, replica.address(), finding);
     }
-    boolean isConnecting =
-        !replica.replicationUp() && !replica.infoText().contains("master_sync_in_progress:1");
-    return MASTER_HOST
-        .matcher(replica.infoText())
-        .results()
-        .map(line -> line.group(1))
+    Upstream upstream = NodeFacts.of(replica).upstream();
+    boolean isConnecting = !replica.replicationUp() && !upstream.isSyncing();
+    return upstream
+        .host()
         .filter(host -> isConnecting && HostName.isName(host))
-        .findFirst()
         .map(host -> hinted(facts, host, finding, "the replica"))
         .orElse(finding);
   }

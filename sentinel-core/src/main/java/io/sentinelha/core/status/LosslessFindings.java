@@ -1,8 +1,9 @@
 package io.sentinelha.core.status;
 
-import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.core.info.NodeFacts;
+import io.sentinelha.core.info.NodeFacts.DataLostBy;
 import io.sentinelha.quorum.view.Member;
 import io.sentinelha.quorum.view.ReplicaSet;
 import io.sentinelha.quorum.view.Report;
@@ -22,7 +23,7 @@ final class LosslessFindings {
   private LosslessFindings() {}
 
   static Optional<Report> report(NodeView node) {
-    return NodeInfo.parse(node.infoText()).report();
+    return NodeFacts.of(node).lossless().report();
   }
 
   /** For a master that answers. */
@@ -41,8 +42,7 @@ final class LosslessFindings {
                       + " them. To proceed without those servers, which may lose writes")
               .withLastResort(commands.sentinel("failover")));
     }
-    if (!primary.isFailingOver()
-        && primary.node().infoText().contains("replication_awaits_term:1")) {
+    if (!primary.isFailingOver() && NodeFacts.of(primary.node()).lossless().awaitsFirstTerm()) {
       return Optional.of(
           FindingCode.NO_TERM.critical(
               "the master has sync-requires-term, and confirms no write until supervisors elect it",
@@ -170,7 +170,7 @@ final class LosslessFindings {
     if (!master.settings().isLossless()) {
       return unfencedReplicas(master).stream().toList();
     }
-    if (master.node().infoText().isEmpty()) {
+    if (!NodeFacts.of(master.node()).isKnown()) {
       return List.of();
     }
     if (report(master.node()).flatMap(Report::view).isEmpty()) {
@@ -199,13 +199,14 @@ final class LosslessFindings {
   }
 
   private static Optional<Finding> persistence(NodeView node) {
-    if (node.infoText().contains("replication_durability:none")) {
+    DataLostBy lostBy = NodeFacts.of(node).lossless().dataLostBy();
+    if (lostBy == DataLostBy.RESTART) {
       return Optional.of(
           FindingCode.PERSISTENCE_WEAK.advice(
               "a restart of " + node.address() + " counts as a loss of its data",
               "set appendonly yes and appendfsync always there"));
     }
-    if (node.infoText().contains("replication_durability:process")) {
+    if (lostBy == DataLostBy.REBOOT) {
       return Optional.of(
           FindingCode.PERSISTENCE_WEAK.advice(
               "a reboot of " + node.address() + " counts as a loss of its data",

@@ -46,7 +46,6 @@ final class MissingLogins {
   }
 
   private static boolean replicatesWithoutPassword(NodeSettings replica) {
-    return "".equals(replica.settings().get("masterauth"))
-        && replica.info().contains("master_link_status:up");
+    return "".equals(replica.settings().get("masterauth")) && replica.facts().upstream().isLinkUp();
   }
 }

@@ -3,6 +3,8 @@ package io.sentinelha.core.status;
 import io.sentinelha.core.acl.AclRules;
 import io.sentinelha.core.acl.NodePermission;
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.info.NodeFacts;
+import io.sentinelha.core.info.ServerVersion;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Locale;
@@ -46,7 +48,7 @@ public final class NodeConfig {
   /**
    * Reads a node's replies.
    *
-   * @param info its last INFO
+   * @param facts of its last INFO
    * @param replies to {@link #QUERIES}; empty where the node refused or did not answer
    * @param probeErrors its error replies to the probes of permissions
    * @param certificate the one that it serves
@@ -55,14 +57,14 @@ public final class NodeConfig {
       Endpoint address,
       boolean isDown,
       int priority,
-      String info,
+      NodeFacts facts,
       List<Optional<List<String>>> replies,
       Map<NodePermission, String> probeErrors,
       Optional<X509Certificate> certificate) {
     this.address = address;
     this.isDown = isDown;
     this.isPromotable = !isDown && priority != 0;
-    this.version = ServerVersion.parse(info);
+    this.version = facts.server().version();
     this.masterAuth = setting(replies.get(0));
     this.masterUser = setting(replies.get(1));
     this.usesTls = setting(replies.get(2)).map("yes"::equals);

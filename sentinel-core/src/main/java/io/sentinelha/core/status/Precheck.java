@@ -5,6 +5,7 @@ import io.sentinelha.core.acl.StandardUser;
 import io.sentinelha.core.engine.AcceptedDifferences;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.PrimarySettings;
+import io.sentinelha.core.info.ServerVersion;
 import io.sentinelha.core.status.ShellCommand.Variable;
 import io.sentinelha.resp.net.CertificateNames;
 import java.util.ArrayList;

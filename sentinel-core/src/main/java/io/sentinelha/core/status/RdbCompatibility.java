@@ -1,5 +1,7 @@
 package io.sentinelha.core.status;
 
+import io.sentinelha.core.info.NodeFacts;
+import io.sentinelha.core.info.ServerVersion;
 import java.util.Optional;
 import java.util.OptionalInt;
 
@@ -14,21 +16,19 @@ public final class RdbCompatibility {
   /**
    * Returns the node's product and release if it cannot load that version.
    *
-   * @param info the node's INFO reply
    * @param written the version of the node's own payloads; without it, a release that is newer than
    *     this one is trusted to load every version of its product
    */
-  public static Optional<String> tooOld(String info, int format, OptionalInt written) {
-    return ServerVersion.parse(info)
-        .filter(node -> !loads(node, format, written))
+  public static Optional<String> tooOld(NodeFacts node, int format, OptionalInt written) {
+    return node.server()
+        .version()
+        .filter(version -> !loads(version, format, written))
         .map(Object::toString);
   }
 
-  /** Whether a node can load the snapshots of another, by their INFO replies. */
-  public static boolean loadsSnapshotOf(String info, String sourceInfo) {
-    Optional<ServerVersion> node = ServerVersion.parse(info);
-    Optional<ServerVersion> source = ServerVersion.parse(sourceInfo);
-    return node.isEmpty() || source.isEmpty() || node.get().loadsDumpOf(source.get());
+  /** Whether a node can load the snapshots of a release; true if either release is unknown. */
+  public static boolean loadsSnapshotOf(NodeFacts node, Optional<ServerVersion> source) {
+    return node.server().version().flatMap(own -> source.map(own::loadsDumpOf)).orElse(true);
   }
 
   private static boolean loads(ServerVersion node, int format, OptionalInt written) {

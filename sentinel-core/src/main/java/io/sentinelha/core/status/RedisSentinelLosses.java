@@ -1,6 +1,7 @@
 package io.sentinelha.core.status;
 
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.core.info.NodeFacts;
 import io.sentinelha.core.whatif.Confirmations;
 import io.sentinelha.core.whatif.RedisSentinelSelection;
 import java.util.List;
@@ -61,6 +62,7 @@ public final class RedisSentinelLosses {
     return Optional.of(FindingCode.RESTART_LOSES_DATA.advice(text, remedy))
         .filter(
             any ->
-                !master.replicas().isEmpty() && master.node().infoText().contains("aof_enabled:0"));
+                !master.replicas().isEmpty()
+                    && NodeFacts.of(master.node()).persistence().aof().isOff());
   }
 }

@@ -106,12 +106,13 @@ public record RedisSentinelState(String id, Map<String, String> info, List<Group
         PrimarySettings.defaults((int) Math.max(1, number(fields, "quorum")))
             .withDownAfterMillis(Math.max(1, number(fields, "down-after-milliseconds")))
             .withFailoverTimeoutMillis(Math.max(1, number(fields, "failover-timeout")));
-    NodeView node = node(fields, group.infos());
+    List<NodeInfo> infos = group.infos().stream().map(NodeInfo::parse).toList();
+    NodeView node = node(fields, infos);
     List<NodeView> replicas =
         group.replicas().stream()
             // A standby's link leaves such an entry.
             .filter(replica -> !"0".equals(replica.get("port")))
-            .map(replica -> node(replica, group.infos()))
+            .map(replica -> node(replica, infos))
             .toList();
     Map<Endpoint, Eligibility> eligibility = new HashMap<>();
     replicas.forEach(
@@ -141,14 +142,13 @@ public record RedisSentinelState(String id, Map<String, String> info, List<Group
         ProxyState.NONE);
   }
 
-  private static NodeView node(Map<String, String> fields, List<String> infos) {
+  private static NodeView node(Map<String, String> fields, List<NodeInfo> infos) {
     String runId = fields.getOrDefault("runid", "");
-    String text =
+    NodeInfo info =
         infos.stream()
-            .filter(info -> !runId.isEmpty() && info.contains("run_id:" + runId))
+            .filter(reply -> !runId.isEmpty() && reply.runId().equals(Optional.of(runId)))
             .findFirst()
-            .orElse("");
-    NodeInfo info = NodeInfo.parse(text);
+            .orElseGet(() -> NodeInfo.parse(""));
     return new NodeView(
         address(fields),
         hasFlag(fields, "master"),
@@ -159,8 +159,8 @@ public record RedisSentinelState(String id, Map<String, String> info, List<Group
         false,
         false,
         Optional.empty(),
-        text.isEmpty() ? -1 : since(fields, "info-refresh"),
-        text,
+        info.runId().isEmpty() ? -1 : since(fields, "info-refresh"),
+        info.text(),
         "master".equals(fields.get("role-reported")) ? Role.PRIMARY : Role.REPLICA,
         since(fields, "role-reported-time"),
         number(fields, "master-link-down-time"),

@@ -6,6 +6,7 @@ import io.sentinelha.core.engine.LeftAlone;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.core.info.NodeFacts;
 import io.sentinelha.core.whatif.Confirmations;
 import java.util.Optional;
 
@@ -90,16 +91,14 @@ final class ReplicaFindings {
   /** Whether the replica has acknowledged writes since this supervisor marked it as down. */
   static boolean isMisaddressed(PrimaryView master, NodeView replica) {
     Endpoint at = replica.address();
-    String line = "ip=" + at.host() + ",port=" + at.port() + ",state=online";
+
     return replica.isDown()
         && !replica.link().connected()
         && !master.node().isDown()
         && master.node().infoAt() > replica.downSince() + 2_000
-        && master
-            .node()
-            .infoText()
-            .lines()
-            .anyMatch(l -> l.contains(line) && l.matches(".*,lag=[01](,.*)?"));
+        && NodeFacts.of(master.node()).replication().listed().stream()
+            .filter(line -> line.host().equals(at.host()) && line.port() == at.port())
+            .anyMatch(line -> line.hasAcknowledgedIn(1));
   }
 
   private static Finding down(MasterFacts facts, NodeView replica) {

@@ -1,6 +1,9 @@
 package io.sentinelha.core.status;
 
 import io.sentinelha.core.engine.SupervisorView.NodeView;
+import io.sentinelha.core.info.NodeFacts;
+import io.sentinelha.core.info.NodeFacts.AppendOnlyFile;
+import io.sentinelha.core.info.NodeFacts.Outcome;
 import java.util.List;
 
 /** Reports the nodes whose last rewrite of the append-only file failed. They still take writes. */
@@ -13,7 +16,7 @@ final class RewriteFindings {
         .master()
         .nodes()
         .filter(node -> !node.isDown())
-        .filter(node -> has(node, "aof_enabled:1") && has(node, "aof_last_bgrewrite_status:err"))
+        .filter(node -> aof(node).isOn() && aof(node).lastRewrite() == Outcome.FAILED)
         .map(node -> finding(facts.commands(), node).about(node.address()))
         .toList();
   }
@@ -21,7 +24,7 @@ final class RewriteFindings {
   private static Finding finding(RemedyCommands commands, NodeView node) {
     String repair =
         "free space on its disk, but delete none of its data files; or fix the error in its log.";
-    if (has(node, "aof_base_size:0")) {
+    if (aof(node).hasEmptyBase()) {
       return FindingCode.AOF_REWRITE_FAILED.warning(
           node.address()
               + " cannot write its first append-only file; with appendonly in its configuration"
@@ -34,7 +37,7 @@ final class RewriteFindings {
             Remedy.of(repair + " Then run: ").then(commands.redis(node.address(), "BGREWRITEAOF")));
   }
 
-  private static boolean has(NodeView node, String field) {
-    return node.infoText().contains("\n" + field);
+  private static AppendOnlyFile aof(NodeView node) {
+    return NodeFacts.of(node).persistence().aof();
   }
 }

@@ -4,22 +4,20 @@ import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.core.info.ListedReplica;
+import io.sentinelha.core.info.NodeFacts;
 import io.sentinelha.quorum.standby.GroupRole;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.regex.Pattern;
 
 /** Health checks for load balancers: whether a data node may be sent writes or reads. */
 public final class RoleChecks {
 
   /** INFO replies this close together count as simultaneous. */
   private static final long SIMULTANEOUS_MILLIS = 100;
-
-  private static final Pattern REPLICA_LINE =
-      Pattern.compile("(?m)^slave\\d+:ip=([^,]+),port=(\\d+),state=online,offset=(\\d{1,18})");
 
   private RoleChecks() {}
 
@@ -87,12 +85,11 @@ public final class RoleChecks {
       return lags;
     }
     Map<String, Long> acknowledged = new HashMap<>();
-    REPLICA_LINE
-        .matcher(master.infoText())
-        .results()
-        .forEach(
-            line ->
-                acknowledged.put(line.group(1) + ":" + line.group(2), Long.valueOf(line.group(3))));
+    for (ListedReplica line : NodeFacts.of(master).replication().listed()) {
+      if (line.isOnline() && line.offset() >= 0) {
+        acknowledged.put(line.host() + ":" + line.port(), line.offset());
+      }
+    }
     for (NodeView replica : primary.replicas()) {
       boolean isTogether = Math.abs(replica.infoAt() - master.infoAt()) <= SIMULTANEOUS_MILLIS;
       long offset =

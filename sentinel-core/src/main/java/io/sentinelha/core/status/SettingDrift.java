@@ -1,14 +1,13 @@
 package io.sentinelha.core.status;
 
 import io.sentinelha.core.engine.TextValidator;
+import io.sentinelha.core.info.NodeFacts;
 import io.sentinelha.quorum.standby.WriteStop;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -23,7 +22,7 @@ public final class SettingDrift {
    *
    * @param settings the reply to CONFIG GET; it may hold passwords
    */
-  public record NodeSettings(Map<String, String> settings, String info) {
+  public record NodeSettings(Map<String, String> settings, NodeFacts facts) {
 
     String get(String name) {
       return settings.getOrDefault(name, "");
@@ -108,13 +107,8 @@ public final class SettingDrift {
           "stream-idmp-duration",
           "stream-idmp-maxsize");
 
-  private static final Pattern USED_MEMORY = Pattern.compile("(?m)^used_memory:(\\d{1,18})");
-  private static final Pattern BUFFERS =
-      Pattern.compile("(?m)^mem_not_counted_for_evict:(\\d{1,18})");
-  private static final Pattern DATABASE = Pattern.compile("(?m)^db(\\d{1,9}):keys=");
-
   /** Redis 8 lists its built-in vector sets as a module. */
-  private static final Pattern MODULE = Pattern.compile("(?m)^module:name=(?!vectorset,)([^,]+)");
+  private static final String BUILT_IN_MODULE = "vectorset";
 
   private SettingDrift() {}
 
@@ -139,9 +133,9 @@ public final class SettingDrift {
         found.add(new Difference(name, master.get(name), node.get(name)));
       }
     }
-    List<String> wanted = matches(MODULE, master.info()).sorted().toList();
-    List<String> actual = matches(MODULE, node.info()).sorted().toList();
-    if (!actual.containsAll(wanted) && !node.info().isEmpty()) {
+    List<String> wanted = modules(master);
+    List<String> actual = modules(node);
+    if (!actual.containsAll(wanted) && node.facts().isKnown()) {
       found.add(new Difference(MODULES, String.join(" ", wanted), String.join(" ", actual)));
     }
     return found;
@@ -182,15 +176,15 @@ public final class SettingDrift {
   static Optional<String> immediateLoss(NodeSettings before, NodeSettings after) {
     long limit = after.number("maxmemory");
     long limitBefore = before.number("maxmemory");
-    long used = first(USED_MEMORY, after.info()) - first(BUFFERS, after.info());
+    long used = after.facts().memory().counted();
     if (limit > 0 && (limitBefore == 0 || limit < limitBefore) && used > limit) {
       return Optional.of(
           "its data exceeds maxmemory, so it would "
               + (evictionReach(after) == 0 ? "refuse writes" : "evict keys"));
     }
     if (after.number("databases") > 0
-        && matches(DATABASE, before.info())
-            .anyMatch(number -> Long.parseLong(number) >= after.number("databases"))) {
+        && before.facts().keyspace().keys().keySet().stream()
+            .anyMatch(number -> number >= after.number("databases"))) {
       return Optional.of("it lacks a database that has keys");
     }
     return Optional.empty();
@@ -206,12 +200,10 @@ public final class SettingDrift {
     return node.get("appendonly").equals("yes") || !node.get("save").isEmpty();
   }
 
-  private static Stream<String> matches(Pattern pattern, String info) {
-    return pattern.matcher(info).results().map(found -> found.group(1));
-  }
-
-  private static long first(Pattern pattern, String info) {
-    Matcher found = pattern.matcher(info);
-    return found.find() ? Long.parseLong(found.group(1)) : 0;
+  private static List<String> modules(NodeSettings node) {
+    return node.facts().server().modules().stream()
+        .filter(name -> !name.equals(BUILT_IN_MODULE))
+        .sorted()
+        .toList();
   }
 }

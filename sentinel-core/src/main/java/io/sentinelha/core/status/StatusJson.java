@@ -12,6 +12,7 @@ import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PeerView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.core.info.NodeFacts;
 import io.sentinelha.core.whatif.Confirmations;
 import io.sentinelha.core.whatif.StopVerdict;
 import io.sentinelha.quorum.standby.LinkStatus;
@@ -142,7 +143,7 @@ public record StatusJson(SupervisorView view, long now, Confirmations.Evidence e
           .put("role", isMaster ? "master" : "replica")
           .put("state", node.isDown() ? "down" : linked)
           .put("running", node.isRunning(now))
-          .put("version", ServerVersion.parse(node.infoText()).map(Object::toString).orElse(null))
+          .put("version", NodeFacts.of(node).server().version().map(Object::toString).orElse(null))
           .put("lagBytes", lags.get(node.address()))
           .put("priority", node.priority())
           .put("secondMaster", SecondMasters.includes(group, node))

@@ -1,5 +1,6 @@
 package io.sentinelha.core.status;
 
+import io.sentinelha.core.info.ServerVersion;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -3,6 +3,8 @@ package io.sentinelha.core.status;
 import io.sentinelha.core.acl.AclRules;
 import io.sentinelha.core.engine.AcceptedDifferences;
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.info.NodeFacts;
+import io.sentinelha.core.info.ServerVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,12 +36,12 @@ public final class UserDrift {
 
   /** Compares replies to ACL LIST. The nodes' INFO replies show their releases. */
   public static List<Difference> between(
-      List<String> masterUsers, String masterInfo, List<String> nodeUsers, String nodeInfo) {
+      List<String> masterUsers, NodeFacts master, List<String> nodeUsers, NodeFacts node) {
     return between(
         AclRules.parse(masterUsers),
-        ServerVersion.parse(masterInfo),
+        master.server().version(),
         AclRules.parse(nodeUsers),
-        ServerVersion.parse(nodeInfo));
+        node.server().version());
   }
 
   /** Those that lock clients out come first. */

@@ -6,11 +6,12 @@ import io.sentinelha.core.engine.LinkView;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.core.info.NodeFacts;
+import io.sentinelha.core.info.NodeFacts.Memory;
 import io.sentinelha.core.status.Finding.Impact;
 import io.sentinelha.core.whatif.Confirmations;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -25,9 +26,6 @@ record WriteFindings(
 
   /** Long enough for an ordinary slow command. */
   private static final long UNRESPONSIVE_MILLIS = 5_000;
-
-  private static final Pattern EXPIRING_KEYS =
-      Pattern.compile("(?m)^db\\d+:keys=\\d+,expires=[1-9]");
 
   private WriteFindings(MasterFacts facts) {
     this(facts, facts.master(), facts.master().node(), facts.commands());
@@ -170,7 +168,9 @@ record WriteFindings(
 
   /** The supervisors may never have seen those replicas, so this relies on the master's INFO. */
   private Optional<Finding> awaited() {
-    return field("master_awaits_replicas")
+    return info()
+        .lossless()
+        .awaitedReplicas()
         .map(
             replicas ->
                 FindingCode.WRITES_LOST
@@ -184,7 +184,9 @@ record WriteFindings(
   }
 
   private Optional<Finding> appendFailed() {
-    return field("aof_last_write_status").filter("err"::equals).map(any -> saveFailed(facts, true));
+    return info().persistence().cannotWrite()
+        ? Optional.of(saveFailed(facts, true))
+        : Optional.empty();
   }
 
   static Finding saveFailed(MasterFacts facts, boolean isAof) {
@@ -207,11 +209,12 @@ record WriteFindings(
   }
 
   private Optional<Finding> outOfMemory() {
-    long maxmemory = number("maxmemory");
-    long fitting = number("java_dataset_max"); // Only a bundled server has this limit.
+    Memory memory = info().memory();
+    long maxmemory = memory.limit();
+    long fitting = memory.datasetLimit(); // Only a bundled server has this limit.
     long limit = maxmemory > 0 ? maxmemory : fitting;
-    long used = number("used_memory") - number("mem_not_counted_for_evict");
-    String policy = field("maxmemory_policy").orElse("noeviction");
+    long used = memory.counted();
+    String policy = memory.evictionPolicy();
     if (limit == 0 || used + CLIENT_BUFFER_BYTES < limit || (maxmemory > 0 && canEvict(policy))) {
       return Optional.empty();
     }
@@ -235,7 +238,7 @@ record WriteFindings(
 
   private boolean canEvict(String policy) {
     return policy.startsWith("volatile-")
-        ? EXPIRING_KEYS.matcher(node.infoText()).find()
+        ? info().keyspace().hasExpiringKeys()
         : policy.startsWith("allkeys-") && node.keys().orElse(1) > 0;
   }
 
@@ -299,8 +302,9 @@ record WriteFindings(
   }
 
   private Optional<Finding> tooManyClients() {
-    long limit = number("maxclients");
-    if (limit == 0 || number("connected_clients") + number("connected_slaves") < limit) {
+    long limit = info().clients().limit();
+    long connections = info().clients().connected() + info().replication().connections().orElse(0);
+    if (limit == 0 || connections < limit) {
       return Optional.empty();
     }
     return Optional.of(
@@ -309,19 +313,7 @@ record WriteFindings(
             "close client connections, or raise maxclients on a connection that is open"));
   }
 
-  private Optional<String> field(String name) {
-    String info = node.infoText();
-    int at = info.indexOf("\n" + name + ":");
-    if (at < 0) {
-      return Optional.empty();
-    }
-    int end = info.indexOf('\n', at + 1);
-    return Optional.of(
-        info.substring(at + name.length() + 2, end < 0 ? info.length() : end).strip());
-  }
-
-  /** 0 if the field is missing or malformed. */
-  private long number(String name) {
-    return field(name).filter(text -> text.matches("\\d{1,18}")).map(Long::parseLong).orElse(0L);
+  private NodeFacts info() {
+    return NodeFacts.of(node);
   }
 }

@@ -3,7 +3,6 @@ package io.sentinelha.core.whatif;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Guard;
 import io.sentinelha.core.engine.History;
-import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.Restraint;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
@@ -12,6 +11,8 @@ import io.sentinelha.core.engine.model.OffsetLog;
 import io.sentinelha.core.engine.switchover.SwitchoverPlan;
 import io.sentinelha.core.engine.switchover.TargetRequest;
 import io.sentinelha.core.engine.switchover.Waiver;
+import io.sentinelha.core.info.ListedReplica;
+import io.sentinelha.core.info.NodeFacts;
 import io.sentinelha.quorum.standby.GroupRole;
 import io.sentinelha.quorum.standby.WriteStop;
 import io.sentinelha.quorum.view.Report;
@@ -47,7 +48,7 @@ public final class Confirmations {
   private final Evidence evidence;
   private final long now;
   private final long provenSince;
-  private final Map<Endpoint, AttachedReplica> attached;
+  private final Map<Endpoint, ListedReplica> attached;
   private final Map<Endpoint, Report> reports = new HashMap<>();
   private final Map<Endpoint, String> obstacles = new HashMap<>();
 
@@ -72,12 +73,11 @@ public final class Confirmations {
     this.evidence = evidence;
     this.now = now;
     this.provenSince = provenSince;
-    this.attached = AttachedReplica.of(master);
+    this.attached = AttachedReplicas.of(master);
     master
         .nodes()
-        .filter(node -> node.infoText().contains("replication_member:"))
         .forEach(
-            n -> NodeInfo.parse(n.infoText()).report().ifPresent(r -> reports.put(n.address(), r)));
+            n -> NodeFacts.of(n).lossless().report().ifPresent(r -> reports.put(n.address(), r)));
     master.replicas().forEach(r -> judge(r).ifPresent(why -> obstacles.put(r.address(), why)));
   }
 
@@ -155,15 +155,14 @@ public final class Confirmations {
     if (replica.isLoading()) {
       return Optional.of("is loading its data");
     }
-    AttachedReplica line = attached.get(replica.address());
-    if (replica.infoText().contains("master_sync_in_progress:1")
-        || (line != null && !line.isOnline())) {
+    ListedReplica line = attached.get(replica.address());
+    if (NodeFacts.of(replica).upstream().isSyncing() || (line != null && !line.isOnline())) {
       return Optional.of("is in a full sync");
     }
     // The master's list proves an absence only if it is not older than the connection.
     boolean isListed =
         line != null
-            || !master.node().infoText().contains("connected_slaves:")
+            || NodeFacts.of(master.node()).replication().connections().isEmpty()
             || master.node().infoAt() < replica.infoAt() - SAMPLE_GAP_MILLIS;
     if (!isListed
         || replica.reportedRole() != Role.REPLICA
@@ -221,7 +220,7 @@ public final class Confirmations {
 
   /** Redis acknowledges whatever it has applied, but only once a second. */
   long confirmed(NodeView replica) {
-    AttachedReplica line = attached.get(replica.address());
+    ListedReplica line = attached.get(replica.address());
     long acknowledged = line == null ? -1 : line.offset();
     boolean isInStream = replica.history().map(History::id).equals(stream());
     return isInStream && !confirmsFromDisk(replica)
@@ -343,22 +342,15 @@ public final class Confirmations {
     return answers(node)
         && node.reportedRole() == Role.PRIMARY
         && !node.isLoading()
-        && !isFormerHead(node)
+        && !NodeFacts.of(node).upstream().isReplicating() // A view shows a head as a master.
         && !(isStopped() && node.goodReplicas() > 0)
         && node.goodReplicas() != 0
         && !awaitsTerm(node);
   }
 
-  /** A node that replicates from a standby's link reports the master role in a view. */
-  private static boolean isFormerHead(NodeView node) {
-    return NodeInfo.parse(node.infoText()).role().equals(Optional.of(Role.REPLICA));
-  }
-
   /** Whether a bundled server confirms nothing before an election, or before a replica returns. */
   public static boolean awaitsTerm(NodeView node) {
-    return node.infoText().contains("master_awaits_replicas:")
-        || node.infoText().contains("replication_awaits_term:1")
-        || node.infoText().contains("replication_leading:0");
+    return NodeFacts.of(node).lossless().withholdsConfirmations();
   }
 
   private Optional<View> view() {
@@ -375,11 +367,10 @@ public final class Confirmations {
 
   /** Whether the node cannot write its append-only file. */
   public static boolean cannotSave(NodeView node) {
-    return node.infoText().contains("aof_last_write_status:err");
+    return NodeFacts.of(node).persistence().cannotWrite();
   }
 
   public static boolean isRewriting(NodeView node) {
-    return node.infoText().contains("aof_rewrite_in_progress:1")
-        || node.infoText().contains("aof_rewrite_scheduled:1");
+    return NodeFacts.of(node).persistence().aof().isRewritePending();
   }
 }

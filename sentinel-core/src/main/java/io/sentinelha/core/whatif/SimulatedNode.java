@@ -11,6 +11,7 @@ import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.core.info.NodeFacts;
 import io.sentinelha.quorum.view.Position;
 import io.sentinelha.quorum.view.Rank;
 import io.sentinelha.quorum.view.Report;
@@ -117,7 +118,7 @@ final class SimulatedNode implements SimulatedParty {
       boolean isLinked,
       Optional<History> history,
       boolean inFullSync) {
-    NodeInfo parsed = NodeInfo.parse(node.infoText());
+    NodeFacts facts = NodeFacts.of(node);
     return new NodeInfo(
         Optional.of(node.runId()),
         "", // The dry run has all zones in its settings.
@@ -143,10 +144,10 @@ final class SimulatedNode implements SimulatedParty {
         false,
         0,
         false,
-        parsed.report(),
+        facts.lossless().report(),
         0,
         false,
-        parsed.keyStats(),
+        facts.keyspace().stats(),
         List.of(),
         Map.of());
   }
@@ -257,7 +258,7 @@ final class SimulatedNode implements SimulatedParty {
         info.refusesEmpty(),
         info.history(),
         info.goodReplicas(),
-        info.text(),
+        "",
         info.isIncomplete(),
         info.keepsMore(),
         info.isLoading(),

@@ -5,6 +5,7 @@ import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.core.info.NodeFacts;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -133,7 +134,7 @@ public record StopVerdict(Answer answer, Cause cause, String reason) {
     if (shortfall.isPresent()) {
       return no(causeOfShortfall(group, successor.get()), "as the next master, " + shortfall.get());
     }
-    return master.node().infoText().contains("hand_over_on_shutdown:1") && !group.isPaused()
+    return NodeFacts.of(master.node()).handover().isEnabled() && !group.isPaused()
         ? YES
         : new StopVerdict(
             Answer.AFTER_SWITCHOVER, Cause.NONE, "it is the master, and needs a switchover first");

@@ -3,6 +3,7 @@ package io.sentinelha.core.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.acl.AclRules;
+import io.sentinelha.core.info.NodeFacts;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,7 +36,9 @@ final class AofReplayTest {
           on ~* (~* +@all) clearselectors (~a* +@all),  SKIPS_ORDINARY_WRITES
           """)
   void theRightsOfTheDefaultUserDecide(String rules, AofReplay expected) {
-    assertThat(AofReplay.of("redis_version:7.0.15", AclRules.of(List.of(rules.split(" ")))))
+    assertThat(
+            AofReplay.of(
+                NodeFacts.parse("redis_version:7.0.15"), AclRules.of(List.of(rules.split(" ")))))
         .isEqualTo(expected);
   }
 
@@ -46,7 +49,8 @@ final class AofReplayTest {
     "redis_version:7.2.4 valkey_version:9.1.0, SKIPS_ORDINARY_WRITES"
   })
   void onlySomeServersCheckThem(String info, AofReplay expected) {
-    assertThat(AofReplay.of(info.replace(" ", "\r\n"), AclRules.of(List.of("off"))))
+    assertThat(
+            AofReplay.of(NodeFacts.parse(info.replace(" ", "\r\n")), AclRules.of(List.of("off"))))
         .isEqualTo(expected);
   }
 }

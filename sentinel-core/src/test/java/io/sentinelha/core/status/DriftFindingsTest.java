@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import io.sentinelha.core.engine.AcceptedDifferences;
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.info.NodeFacts;
 import io.sentinelha.core.status.DriftFindings.NodeReplies;
 import io.sentinelha.core.status.SettingDrift.NodeSettings;
 import java.util.HashMap;
@@ -35,7 +36,8 @@ final class DriftFindingsTest {
       settings.put(pair.split("=", 2)[0], pair.split("=", 2)[1]);
     }
     String info = "used_memory:5000\nmaster_link_status:up\n";
-    return new NodeReplies(at, true, new NodeSettings(settings, info), List.of(users));
+    return new NodeReplies(
+        at, true, new NodeSettings(settings, NodeFacts.parse(info)), List.of(users));
   }
 
   private static List<Precheck.Item> objections(

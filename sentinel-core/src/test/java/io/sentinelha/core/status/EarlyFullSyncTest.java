@@ -3,6 +3,7 @@ package io.sentinelha.core.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.info.NodeFacts;
 import io.sentinelha.core.status.DriftFindings.NodeReplies;
 import io.sentinelha.core.status.SettingDrift.NodeSettings;
 import java.util.HashMap;
@@ -30,7 +31,8 @@ final class EarlyFullSyncTest {
     for (String pair : (all + changes).split(" ")) {
       settings.put(pair.split("=")[0], pair.split("=")[1]);
     }
-    return new NodeReplies(at, isPromotable, new NodeSettings(settings, info), List.of());
+    return new NodeReplies(
+        at, isPromotable, new NodeSettings(settings, NodeFacts.parse(info)), List.of());
   }
 
   private List<Precheck.Item> notes(NodeReplies master, NodeReplies replica) {
@@ -93,7 +95,11 @@ final class EarlyFullSyncTest {
   @Test
   void aServerThatHidesItsSettingsGetsNoNote() {
     NodeReplies silent =
-        new NodeReplies(GroupOfThree.MASTER, true, new NodeSettings(Map.of(), REDIS), List.of());
+        new NodeReplies(
+            GroupOfThree.MASTER,
+            true,
+            new NodeSettings(Map.of(), NodeFacts.parse(REDIS)),
+            List.of());
 
     assertThat(notes(silent, silent)).isEmpty();
   }

@@ -2,6 +2,7 @@ package io.sentinelha.core.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.core.info.NodeFacts;
 import io.sentinelha.core.status.DriftFindings.NodeReplies;
 import io.sentinelha.core.status.SettingDrift.NodeSettings;
 import java.util.HashMap;
@@ -19,7 +20,8 @@ final class LongSyncTimeoutTest {
       settings.put(pair.split("=")[0], pair.split("=")[1]);
     }
     var master =
-        new NodeReplies(GroupOfThree.MASTER, true, new NodeSettings(settings, ""), List.of());
+        new NodeReplies(
+            GroupOfThree.MASTER, true, new NodeSettings(settings, NodeFacts.parse("")), List.of());
     return new DriftFindings(new GroupOfThree("none").facts().commands(), false)
         .precheck(master, List.of());
   }

@@ -6,6 +6,8 @@ import io.sentinelha.core.acl.NodePermission;
 import io.sentinelha.core.engine.Credentials;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.PrimarySettings;
+import io.sentinelha.core.info.NodeFacts;
+import io.sentinelha.core.info.ServerVersion;
 import io.sentinelha.testkit.TestAuthority;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
@@ -56,7 +58,7 @@ final class PrecheckTest {
           new Endpoint("h", port),
           isDown,
           priority,
-          info(version),
+          NodeFacts.parse(info(version)),
           List.of(
                   List.of("masterauth", auth),
                   List.of("masteruser", user),
@@ -140,8 +142,8 @@ final class PrecheckTest {
     "bundled, expiring, true"
   })
   void whichServerLoadsWhichDump(String reader, String writer, boolean loads) {
-    ServerVersion source = ServerVersion.parse(info(writer)).orElseThrow();
-    assertThat(ServerVersion.parse(info(reader)).orElseThrow().loadsDumpOf(source))
+    ServerVersion source = NodeFacts.parse(info(writer)).server().version().orElseThrow();
+    assertThat(NodeFacts.parse(info(reader)).server().version().orElseThrow().loadsDumpOf(source))
         .isEqualTo(loads);
   }
 

@@ -2,6 +2,7 @@ package io.sentinelha.core.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.core.info.NodeFacts;
 import io.sentinelha.core.status.SettingDrift.NodeSettings;
 import java.util.HashMap;
 import java.util.Map;
@@ -21,7 +22,7 @@ final class SettingDriftTest {
         settings.put(pair.split("=", 2)[0], pair.split("=", 2)[1]);
       }
     }
-    return new NodeSettings(settings, INFO);
+    return new NodeSettings(settings, NodeFacts.parse(INFO));
   }
 
   @ParameterizedTest
@@ -67,7 +68,8 @@ final class SettingDriftTest {
 
   @Test
   void aMissingModuleIsADifferenceAndAnExtraOneIsNot() {
-    NodeSettings withJson = new NodeSettings(Map.of(), "module:name=ReJSON,ver=1\r\n");
+    NodeSettings withJson =
+        new NodeSettings(Map.of(), NodeFacts.parse("module:name=ReJSON,ver=1\r\n"));
 
     assertThat(SettingDrift.between(withJson, node(""), false)).hasSize(1);
     assertThat(SettingDrift.between(node(""), withJson, false)).isEmpty();
@@ -75,7 +77,7 @@ final class SettingDriftTest {
 
   @Test
   void aNodeThatRefusedConfigGetDiffersFromNothing() {
-    NodeSettings unknown = new NodeSettings(Map.of(), INFO);
+    NodeSettings unknown = new NodeSettings(Map.of(), NodeFacts.parse(INFO));
 
     assertThat(SettingDrift.between(node("appendonly=yes"), unknown, false)).isEmpty();
     assertThat(SettingDrift.dataLoss(node("appendonly=yes"), unknown)).isEmpty();
@@ -84,9 +86,10 @@ final class SettingDriftTest {
   @Test
   void theStopOfASourceIsNeitherSpreadNorUndone() {
     SettingDrift.NodeSettings stopped =
-        new SettingDrift.NodeSettings(Map.of("min-replicas-to-write", "1000000"), "");
+        new SettingDrift.NodeSettings(
+            Map.of("min-replicas-to-write", "1000000"), NodeFacts.parse(""));
     SettingDrift.NodeSettings usual =
-        new SettingDrift.NodeSettings(Map.of("min-replicas-to-write", "0"), "");
+        new SettingDrift.NodeSettings(Map.of("min-replicas-to-write", "0"), NodeFacts.parse(""));
 
     assertThat(SettingDrift.between(stopped, usual, false)).isEmpty();
     assertThat(SettingDrift.between(usual, stopped, false)).isEmpty();

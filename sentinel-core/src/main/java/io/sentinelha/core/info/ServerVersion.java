@@ -1,4 +1,4 @@
-package io.sentinelha.core.status;
+package io.sentinelha.core.info;
 
 import java.util.Comparator;
 import java.util.List;
@@ -13,16 +13,16 @@ import java.util.regex.Pattern;
  * @param hasExpiringFields whether it is a bundled server whose expiring hash fields need a newer
  *     format
  */
-record ServerVersion(Product product, int series, String number, boolean hasExpiringFields) {
+public record ServerVersion(Product product, int series, String number, boolean hasExpiringFields) {
 
-  enum Product {
+  public enum Product {
     REDIS,
     VALKEY,
     BUNDLED
   }
 
   /** The order of an upgrade. */
-  static final Comparator<ServerVersion> OLDEST_FIRST =
+  public static final Comparator<ServerVersion> OLDEST_FIRST =
       Comparator.comparingInt(ServerVersion::rdbVersion)
           .thenComparing(ServerVersion::product)
           .thenComparingInt(ServerVersion::series);
@@ -59,36 +59,31 @@ record ServerVersion(Product product, int series, String number, boolean hasExpi
   private static final int FIRST_WITH_FIELD_EXPIRY = 12;
   private static final List<Integer> BUNDLED_LOADS_ABOVE_SHARED = List.of(12, 13, 14, 80, 81);
 
-  private static final Pattern REDIS = versionLine("redis_version");
-  private static final Pattern VALKEY = versionLine("valkey_version");
-  private static final Pattern EXPIRING_FIELDS = Pattern.compile("(?m)^db\\d+:.*,subexpiry=[1-9]");
+  private static final Pattern NUMBER = Pattern.compile("(\\d{1,3})\\.(\\d{1,3})\\.\\d{1,3}");
 
-  private static Pattern versionLine(String field) {
-    return Pattern.compile("(?m)^" + field + ":((\\d{1,3})\\.(\\d{1,3})\\.\\d{1,3})");
+  /** Reads a name such as {@code valkey 8.1.0}, by which a standby's link describes its source. */
+  public static Optional<ServerVersion> named(String name) {
+    String[] words = name.split(" ", 2);
+    return switch (words.length == 2 ? words[0] : "") {
+      case "redis" -> of(Product.REDIS, words[1], false);
+      case "valkey" -> of(Product.VALKEY, words[1], false);
+      default -> Optional.empty();
+    };
   }
 
-  /** Reads an INFO reply. Valkey and the bundled server report a redis_version as well. */
-  static Optional<ServerVersion> parse(String info) {
-    Product other = info.contains("atomicvar_api:java") ? Product.BUNDLED : Product.REDIS;
-    return find(VALKEY, info, Product.VALKEY).or(() -> find(REDIS, info, other));
-  }
-
-  private static Optional<ServerVersion> find(Pattern line, String info, Product product) {
-    Matcher found = line.matcher(info);
-    if (!found.find()) {
+  static Optional<ServerVersion> of(Product product, String number, boolean hasExpiringFields) {
+    Matcher found = NUMBER.matcher(number);
+    if (!found.lookingAt()) {
       return Optional.empty();
     }
-    int series = Integer.parseInt(found.group(2)) * 100 + Integer.parseInt(found.group(3));
+    int series = Integer.parseInt(found.group(1)) * 100 + Integer.parseInt(found.group(2));
     return Optional.of(
         new ServerVersion(
-            product,
-            series,
-            found.group(1),
-            product == Product.BUNDLED && EXPIRING_FIELDS.matcher(info).find()));
+            product, series, found.group(), product == Product.BUNDLED && hasExpiringFields));
   }
 
   /** The format of its dumps; for a release that is newer than the tables, a lower bound. */
-  int rdbVersion() {
+  public int rdbVersion() {
     if (product == Product.BUNDLED) {
       return hasExpiringFields ? FIRST_WITH_FIELD_EXPIRY : BUNDLED_WRITES;
     }
@@ -96,21 +91,21 @@ record ServerVersion(Product product, int series, String number, boolean hasExpi
         .stream().filter(f -> series >= f.sinceSeries).findFirst().orElseThrow().rdbVersion;
   }
 
-  boolean isKnown() {
+  public boolean isKnown() {
     return series <= (product == Product.VALKEY ? NEWEST_KNOWN_VALKEY : NEWEST_KNOWN_REDIS);
   }
 
-  /** See {@link AofReplay}. */
-  boolean checksRightsInAof() {
+  /** Whether it loads its append-only file with the rights of the user {@code default}. */
+  public boolean checksRightsInAof() {
     return product == Product.VALKEY
         || (product == Product.REDIS && series < FIRST_REDIS_WITH_UNCHECKED_AOF);
   }
 
-  static boolean isLoadedByBundled(int format) {
+  public static boolean isLoadedByBundled(int format) {
     return format <= LAST_SHARED_FORMAT || BUNDLED_LOADS_ABOVE_SHARED.contains(format);
   }
 
-  boolean isSameSeries(ServerVersion other) {
+  public boolean isSameSeries(ServerVersion other) {
     return product == other.product && series == other.series;
   }
 
@@ -119,7 +114,7 @@ record ServerVersion(Product product, int series, String number, boolean hasExpi
    * Valkey's fallback to format 11 does not count, because it fails for data that only its newer
    * format can hold.
    */
-  boolean loadsDumpOf(ServerVersion master) {
+  public boolean loadsDumpOf(ServerVersion master) {
     if (product == master.product && series >= master.series) {
       return true;
     }
@@ -140,7 +135,7 @@ record ServerVersion(Product product, int series, String number, boolean hasExpi
    * unknown, or it is a Valkey, which falls back to the shared format if the data and the kind of
    * sync allow.
    */
-  boolean mayLoadDumpOf(ServerVersion master) {
+  public boolean mayLoadDumpOf(ServerVersion master) {
     return master.product == Product.VALKEY
         ? rdbVersion() >= LAST_SHARED_FORMAT
         : !master.isKnown() && product != Product.VALKEY && rdbVersion() >= master.rdbVersion();
