@@ -10,9 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
-import java.security.KeyPairGenerator;
 import java.security.KeyStore;
-import java.security.Signature;
+import java.security.PublicKey;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
@@ -20,6 +19,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
@@ -31,24 +32,59 @@ public final class TestAuthority {
   // DER tags, and fixed elements of RFC 5280.
   private static final int SEQUENCE = 0x30;
   private static final byte[] VERSION_AND_SERIAL = hex("a003020102020101");
-  private static final byte[] ECDSA_SHA256 = hex("300a06082a8648ce3d040302");
-  private static final byte[] IS_CA = hex("300f0603551d130101ff040530030101ff");
   private static final byte[] ALTERNATIVE_NAMES = hex("0603551d11");
 
   private static final Instant BEGIN = Instant.parse("2020-01-01T00:00:00Z");
   private static final Instant END = Instant.parse("9999-12-31T23:59:59Z");
 
+  /**
+   * The content of a certificate.
+   *
+   * @param subject its CN, and the base name of its files
+   * @param names such as {@code DNS:a.example}, {@code IP:127.0.0.1} or {@code URI:x:y}
+   */
+  public record Request(
+      String subject,
+      TestKey key,
+      Instant begin,
+      Instant end,
+      List<TestExtension> extensions,
+      List<String> names) {
+
+    /** A CA with a P-256 key that does not expire. */
+    public static Request of(String subject, String... names) {
+      return new Request(
+          subject, TestKey.P256, BEGIN, END, List.of(TestExtension.AUTHORITY), List.of(names));
+    }
+
+    public Request withKey(TestKey type) {
+      return new Request(subject, type, begin, end, extensions, names);
+    }
+
+    public Request validBetween(Instant first, Instant last) {
+      return new Request(subject, key, first, last, extensions, names);
+    }
+
+    /** Replaces the extensions. */
+    public Request with(TestExtension... others) {
+      return new Request(subject, key, begin, end, List.of(others), names);
+    }
+  }
+
   private final Path directory;
   private final String name;
+  private final TestKey type;
   private final KeyPair keys;
   private final X509Certificate certificate;
 
-  private TestAuthority(Path directory, String name, KeyPair keys, X509Certificate certificate)
+  /** Without an issuer, the certificate is self-signed. */
+  private TestAuthority(Path directory, Request request, Optional<TestAuthority> issuer)
       throws IOException, GeneralSecurityException {
     this.directory = directory;
-    this.name = name;
-    this.keys = keys;
-    this.certificate = certificate;
+    this.name = request.subject();
+    this.type = request.key();
+    this.keys = type.keys();
+    this.certificate = issuer.orElse(this).sign(request, keys.getPublic());
     Files.writeString(certificateFile(), pem("CERTIFICATE", certificate.getEncoded()));
     Files.writeString(keyFile(), pem("PRIVATE KEY", keys.getPrivate().getEncoded()));
   }
@@ -56,9 +92,12 @@ public final class TestAuthority {
   /** Creates a self-signed certificate. The name is its CN and the base name of its files. */
   public static TestAuthority root(Path directory, String name, String... alternativeNames)
       throws IOException, GeneralSecurityException {
-    KeyPair keys = newKeys();
-    return new TestAuthority(
-        directory, name, keys, sign(name, keys, name, keys, BEGIN, END, alternativeNames));
+    return root(directory, Request.of(name, alternativeNames));
+  }
+
+  public static TestAuthority root(Path directory, Request request)
+      throws IOException, GeneralSecurityException {
+    return new TestAuthority(directory, request, Optional.empty());
   }
 
   /** Creates a self-signed certificate for 127.0.0.1. */
@@ -74,15 +113,17 @@ public final class TestAuthority {
    */
   public TestAuthority issue(String subject, String... alternativeNames)
       throws IOException, GeneralSecurityException {
-    return issue(subject, BEGIN, END, alternativeNames);
+    return issue(Request.of(subject, alternativeNames));
   }
 
   /** Issues a certificate that is valid in this period. */
   public TestAuthority issue(String subject, Instant begin, Instant end, String... alternativeNames)
       throws IOException, GeneralSecurityException {
-    KeyPair own = newKeys();
-    return new TestAuthority(
-        directory, subject, own, sign(subject, own, name, keys, begin, end, alternativeNames));
+    return issue(Request.of(subject, alternativeNames).validBetween(begin, end));
+  }
+
+  public TestAuthority issue(Request request) throws IOException, GeneralSecurityException {
+    return new TestAuthority(directory, request, Optional.of(this));
   }
 
   public X509Certificate certificate() {
@@ -119,47 +160,36 @@ public final class TestAuthority {
     return store;
   }
 
-  private static KeyPair newKeys() throws GeneralSecurityException {
-    KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
-    generator.initialize(256);
-    return generator.generateKeyPair();
-  }
-
-  private static X509Certificate sign(
-      String subject,
-      KeyPair keys,
-      String issuer,
-      KeyPair issuerKeys,
-      Instant begin,
-      Instant end,
-      String... alternativeNames)
+  private X509Certificate sign(Request request, PublicKey certified)
       throws IOException, GeneralSecurityException {
     ByteArrayOutputStream names = new ByteArrayOutputStream();
-    for (String entry : alternativeNames) {
+    for (String entry : request.names()) {
       String value = entry.substring(entry.indexOf(':') + 1);
       names.writeBytes(
           entry.startsWith("IP:")
               ? der(0x87, InetAddress.getByName(value).getAddress())
               : der(entry.startsWith("DNS:") ? 0x82 : 0x86, value.getBytes(UTF_8)));
     }
-    byte[] nameExtension =
-        names.size() == 0
-            ? new byte[0]
-            : der(SEQUENCE, ALTERNATIVE_NAMES, der(0x04, der(SEQUENCE, names.toByteArray())));
+    ByteArrayOutputStream extensions = new ByteArrayOutputStream();
+    request.extensions().forEach(extension -> extensions.writeBytes(extension.encoded()));
+    if (names.size() > 0) {
+      extensions.writeBytes(
+          der(SEQUENCE, ALTERNATIVE_NAMES, der(0x04, der(SEQUENCE, names.toByteArray()))));
+    }
     byte[] signed =
         der(
             SEQUENCE,
             VERSION_AND_SERIAL,
-            ECDSA_SHA256,
-            new X500Principal("CN=" + issuer).getEncoded(),
-            der(SEQUENCE, time(begin), time(end)),
-            new X500Principal("CN=" + subject).getEncoded(),
-            keys.getPublic().getEncoded(),
-            der(0xa3, der(SEQUENCE, IS_CA, nameExtension)));
-    Signature signature = Signature.getInstance("SHA256withECDSA");
-    signature.initSign(issuerKeys.getPrivate());
-    signature.update(signed);
-    byte[] all = der(SEQUENCE, signed, ECDSA_SHA256, der(0x03, new byte[1], signature.sign()));
+            type.signatureIdentifier(),
+            new X500Principal("CN=" + name).getEncoded(),
+            der(SEQUENCE, time(request.begin()), time(request.end())),
+            new X500Principal("CN=" + request.subject()).getEncoded(),
+            certified.getEncoded(),
+            extensions.size() == 0
+                ? new byte[0]
+                : der(0xa3, der(SEQUENCE, extensions.toByteArray())));
+    byte[] signature = der(0x03, new byte[1], type.sign(keys.getPrivate(), signed));
+    byte[] all = der(SEQUENCE, signed, type.signatureIdentifier(), signature);
     return (X509Certificate)
         CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(all));
   }
