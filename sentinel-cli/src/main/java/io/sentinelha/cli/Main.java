@@ -46,6 +46,7 @@ import io.sentinelha.cli.settings.SetServerCommand;
 import io.sentinelha.cli.settings.SetUserCommand;
 import io.sentinelha.cli.standby.StandbyCommand;
 import io.sentinelha.cli.version.Version;
+import io.sentinelha.resp.net.IncomingTls;
 import java.io.File;
 import java.io.PrintWriter;
 import java.security.Security;
@@ -172,6 +173,7 @@ final class Main implements Runnable {
       Security.setProperty("networkaddress.cache.negative.ttl", "0");
       GracefulShutdown.PROCESS.install();
       NativeLibraryDirectory.choose();
+      IncomingTls.ignoreServerNames();
     }
     HeapGrowthLimit.start();
     int status = CommandFailedException.FAILED;

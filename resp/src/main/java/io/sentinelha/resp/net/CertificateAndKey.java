@@ -11,6 +11,7 @@ import java.security.cert.X509Certificate;
 import java.security.interfaces.RSAKey;
 import java.util.ArrayList;
 import java.util.List;
+import javax.net.ssl.KeyManagerFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -102,6 +103,10 @@ public record CertificateAndKey(PrivateKey key, List<X509Certificate> chain) {
     } catch (GeneralSecurityException e) {
       return false;
     }
+  }
+
+  public KeyManagerFactory keyManagers() throws IOException, GeneralSecurityException {
+    return PemReader.keyManagers(this);
   }
 
   /** Omits the key. */

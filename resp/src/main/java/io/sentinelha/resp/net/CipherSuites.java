@@ -39,7 +39,18 @@ final class CipherSuites {
           Map.entry("SHA256", ".*_CBC_SHA256"),
           Map.entry("SHA384", ".*_CBC_SHA384"));
 
+  private static final String CHACHA20 = "TLS_CHACHA20_POLY1305_SHA256";
+
   private CipherSuites() {}
+
+  /** Netty's default suites, and the one of TLS 1.3 that BoringSSL always has as well. */
+  static String[] byDefault(Iterable<String> none, List<String> defaults, Set<String> supported) {
+    Set<String> suites = new LinkedHashSet<>(defaults);
+    if (supported.contains(CHACHA20)) {
+      suites.add(CHACHA20);
+    }
+    return suites.toArray(String[]::new);
+  }
 
   /**
    * Returns the Java names of the selected suites, or empty if neither list is set.

@@ -14,6 +14,15 @@ public final class IncomingTls {
   private IncomingTls() {}
 
   /**
+   * Lets the JDK's provider ignore the name that a client dials, as BoringSSL and Redis do. It
+   * otherwise refuses one such as {@code redis_1}. This affects every listener of the JVM, so only
+   * a daemon's entry point calls it, before the first handshake.
+   */
+  public static void ignoreServerNames() {
+    System.getProperties().putIfAbsent("jdk.tls.server.disableExtensions", "server_name");
+  }
+
+  /**
    * As in Redis, a handshake has no timeout of its own; {@code timeout} and {@code maxclients}
    * apply. When all clients reconnect after a failover, the last may wait longer than Netty's 10 s.
    */

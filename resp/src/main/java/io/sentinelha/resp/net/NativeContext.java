@@ -59,9 +59,12 @@ final class NativeContext extends SslContext {
   private static final List<String> TLS_13_SUITES =
       List.of("TLS_AES_128_GCM_SHA256", "TLS_AES_256_GCM_SHA384", "TLS_CHACHA20_POLY1305_SHA256");
 
-  /** The alerts of a peer whose key is Ed25519 or P-521. The JDK sends the second for P-521. */
+  /**
+   * The failures with a server whose key BoringSSL cannot verify. A JDK sends the second alert, or
+   * in TLS 1.2 sends its certificate regardless.
+   */
   private static final Pattern NO_COMMON_ALGORITHM =
-      Pattern.compile("HANDSHAKE_FAILURE|ALERT_INTERNAL_ERROR");
+      Pattern.compile("HANDSHAKE_FAILURE|ALERT_INTERNAL_ERROR|UNSUPPORTED_ALGORITHM");
 
   private final String connections;
   private final TlsPolicy policy;
@@ -75,7 +78,6 @@ final class NativeContext extends SslContext {
   private final ReferenceCountedOpenSslContext withoutPort;
 
   private final @Nullable TicketKeys tickets;
-  private volatile boolean isRefusedByPeer;
 
   NativeContext(String connections, TlsPolicy policy, SslContext jdk) throws SSLException {
     this(connections, policy, jdk, MemoryShares.ofProcess().nativeTls());
@@ -175,7 +177,7 @@ final class NativeContext extends SslContext {
   @Override
   protected SslHandler newHandler(
       ByteBufAllocator allocator, String host, int port, boolean startTls) {
-    if (isRefusedByPeer || !hasMemory()) {
+    if (policy.serverNeedsJdk().get() || !hasMemory()) {
       return jdk.newHandler(allocator, host, port);
     }
     try {
@@ -189,7 +191,7 @@ final class NativeContext extends SslContext {
 
   private void noteRefusal(String host, @Nullable Throwable failure) {
     if (failure != null && NO_COMMON_ALGORITHM.matcher(failure.toString()).find()) {
-      isRefusedByPeer = true;
+      policy.serverNeedsJdk().set(true);
       TlsProviders.logFallback(connections, host + " accepts none of BoringSSL's algorithms");
     }
   }

@@ -49,9 +49,10 @@ abstract class PemReader extends SslContext {
     }
   }
 
+  /** Unlike PKCS12, a store of type JKS takes the chain in any order, as OpenSSL does. */
   static KeyManagerFactory keyManagers(CertificateAndKey own)
       throws IOException, GeneralSecurityException {
-    return buildKeyManagerFactory(own.certificates(), null, own.key(), null, null, null);
+    return buildKeyManagerFactory(own.certificates(), null, own.key(), null, null, "JKS");
   }
 
   static X509ExtendedTrustManager trustManager(List<X509Certificate> authorities)

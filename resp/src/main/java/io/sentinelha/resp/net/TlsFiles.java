@@ -25,10 +25,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.TrustManager;
-import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
  * Builds TLS contexts from a snapshot of the {@code tls-*} directives. Unusable settings or files
@@ -47,9 +47,18 @@ public final class TlsFiles {
   private static final Duration JVM_SESSION_TIMEOUT = Duration.ofDays(1);
 
   private final Map<String, String> values;
+  private final AtomicBoolean serverNeedsJdk;
 
   public TlsFiles(Map<String, String> values) {
+    this(values, new AtomicBoolean());
+  }
+
+  /**
+   * @param serverNeedsJdk see {@link TlsPolicy}
+   */
+  TlsFiles(Map<String, String> values, AtomicBoolean serverNeedsJdk) {
     this.values = new LinkedHashMap<>(values);
+    this.serverNeedsJdk = serverNeedsJdk;
   }
 
   Map<String, String> values() {
@@ -122,7 +131,7 @@ public final class TlsFiles {
       Optional<KeyManagerFactory> keys = Optional.empty();
       if (!value(kind + "cert-file").isEmpty()) {
         CertificateAndKey own = own(kind, authorities);
-        keys = Optional.of(PemReader.keyManagers(own));
+        keys = Optional.of(own.keyManagers());
         certificates.add(own.chain().get(0));
       }
       if (listener.filter(port -> port.clients() == ClientAuth.NONE).isEmpty()) {
@@ -136,7 +145,8 @@ public final class TlsFiles {
           !value("tls-ciphers").isBlank(),
           !value("tls-ciphersuites").isBlank(),
           value("tls-groups").isBlank() ? List.of() : KeyExchangeGroups.parse(value("tls-groups")),
-          listener);
+          listener,
+          serverNeedsJdk);
     } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
       throw unusable(e);
     }
@@ -159,7 +169,7 @@ public final class TlsFiles {
             .sessionCacheSize(listener.cacheSize())
             .sessionTimeout(listener.timeout().toSeconds())
             .clientAuth(listener.clients());
-    serverCiphers().ifPresent(builder::ciphers);
+    enable(serverCiphers(), builder);
     policy.trust().ifPresent(builder::trustManager);
     return listener.resumes() ? build(builder) : new NonResumingContext(() -> build(builder));
   }
@@ -197,8 +207,7 @@ public final class TlsFiles {
 
   private static TrustManager trustManager(List<X509Certificate> authorities, PeerNames names)
       throws IOException, GeneralSecurityException {
-    X509ExtendedTrustManager chains = PemReader.trustManager(authorities);
-    return names.isEnabled() ? new NameCheckingTrustManager(chains, names) : chains;
+    return new PeerTrustManager(PemReader.trustManager(authorities), names);
   }
 
   /** Builds the context for outgoing connections; see {@link #clientHandler}. */
@@ -230,7 +239,7 @@ public final class TlsFiles {
   }
 
   private SslContextBuilder toClient(SslContextBuilder builder, TlsPolicy policy) {
-    ciphers().ifPresent(builder::ciphers);
+    enable(ciphers(), builder);
     policy.keys().ifPresent(builder::keyManager);
     return builder
         .sslProvider(SslProvider.JDK)
@@ -246,6 +255,10 @@ public final class TlsFiles {
     Throwable cause = e.getCause() == null ? e : e.getCause();
     return new IllegalArgumentException(
         "cannot load the TLS certificate, key or CA certificates: " + cause.getMessage(), e);
+  }
+
+  private static void enable(Optional<List<String>> ciphers, SslContextBuilder builder) {
+    ciphers.ifPresentOrElse(builder::ciphers, () -> builder.ciphers(null, CipherSuites::byDefault));
   }
 
   private Optional<List<String>> ciphers() {

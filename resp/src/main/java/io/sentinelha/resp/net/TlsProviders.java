@@ -80,6 +80,12 @@ final class TlsProviders {
             "the key of " + certificate.getSubjectX500Principal() + " is not RSA, P-256 or P-384");
       }
     }
+    if (policy.keys().isPresent() && !maySign(policy.certificates().get(0))) {
+      return Optional.of("the key usage of this process's certificate lacks digitalSignature");
+    }
+    if (policy.listener().isEmpty() && policy.serverNeedsJdk().get()) {
+      return Optional.of("a server accepts none of BoringSSL's algorithms");
+    }
     if (policy.suitesChosen() && policy.protocols().contains("TLSv1.3")) {
       return Optional.of("BoringSSL cannot apply tls-ciphersuites");
     }
@@ -92,12 +98,18 @@ final class TlsProviders {
     if (!wanted.equals("native")
         && policy.listener().filter(port -> port.clients() != ClientAuth.NONE).isPresent()) {
       return Optional.of(
-          "BoringSSL cannot verify clients with Ed25519 or P-521 keys. If no client has one, set"
-              + " SENTINEL_JAVA_OPTS=-D"
+          "BoringSSL cannot verify clients with keys other than RSA, P-256 and P-384. If no client"
+              + " has one, set SENTINEL_JAVA_OPTS=-D"
               + PROPERTY
               + "=native");
     }
     return Optional.empty();
+  }
+
+  /** BoringSSL refuses to present a certificate that may not sign, even if the peer accepts it. */
+  private static boolean maySign(X509Certificate certificate) {
+    boolean[] usage = certificate.getKeyUsage();
+    return usage == null || usage[0];
   }
 
   private static boolean isNative(PublicKey key) {

@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +58,7 @@ public final class TlsSettings {
               "tls-session-cache-size", TlsFiles.SESSION_CACHE_SIZE, 0, Integer.MAX_VALUE),
           LongSetting.of(
               "tls-session-cache-timeout", TlsFiles.SESSION_SECONDS, 0, Integer.MAX_VALUE));
+  private final AtomicBoolean serverNeedsJdk = new AtomicBoolean();
   private volatile boolean verifiesHostnames;
   private volatile @Nullable SslContext context;
   private List<Long> state = List.of();
@@ -98,7 +100,7 @@ public final class TlsSettings {
     Map<String, String> values = new LinkedHashMap<>();
     settings.forEach(setting -> values.put(setting.name(), setting.get()));
     values.put(TlsFiles.VERIFY_HOSTNAMES, verifiesHostnames ? "yes" : "no");
-    return new TlsFiles(values);
+    return new TlsFiles(values, serverNeedsJdk);
   }
 
   /** Sets whether the certificate on a new outgoing connection must name the host dialled. */

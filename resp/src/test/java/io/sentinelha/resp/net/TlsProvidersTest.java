@@ -7,18 +7,23 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.ssl.ReferenceCountedOpenSslEngine;
 import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.internal.tcnative.SSL;
+import io.sentinelha.resp.config.Settings;
 import io.sentinelha.testkit.NeedsLinux;
 import io.sentinelha.testkit.TestAuthority;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntSupplier;
+import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -115,6 +120,46 @@ final class TlsProvidersTest {
     connect(server, client, -1);
 
     assertThat(connect(server, client, -1).isEstablished()).isTrue();
+  }
+
+  @Test
+  void aReloadDoesNotForgetThatAServerNeedsTheJdk() throws Exception {
+    SslContext server = filesWithKey("ed25519").server();
+    Settings settings = new Settings();
+    TlsSettings tls = TlsSettings.declare(settings);
+    settings.change(directives);
+    SslContext before = tls.clientContext();
+    connect(server, before, -1);
+
+    Files.writeString(directory.resolve("own.crt"), "\n", StandardOpenOption.APPEND);
+
+    assertThat(tls.clientContext()).isNotSameAs(before);
+    assertThat(connect(server, tls.clientContext(), -1).isEstablished()).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"rsa:2048", "ec -pkeyopt ec_paramgen_curve:P-256"})
+  void bothProvidersServeTheSameCipherSuites(String type) throws Exception {
+    TlsFiles files = filesWithKey(type);
+    SslContext boringSsl = files.server();
+    SslContext jdk = files.jdkContext(files.serverPolicy());
+    Map<SslContext, List<String>> served =
+        Map.of(boringSsl, new ArrayList<>(), jdk, new ArrayList<>());
+
+    for (String suite : SSLContext.getDefault().getDefaultSSLParameters().getCipherSuites()) {
+      SslContextBuilder builder = SslContextBuilder.forClient();
+      files.toClient(builder);
+      builder.ciphers(List.of(suite)).protocols(suite.contains("_WITH_") ? "TLSv1.2" : "TLSv1.3");
+      SslContext client = builder.build();
+      served.forEach(
+          (server, suites) -> {
+            if (connect(server, client, -1).isEstablished()) {
+              suites.add(suite);
+            }
+          });
+    }
+
+    assertThat(served.get(jdk)).isNotEmpty().isEqualTo(served.get(boringSsl));
   }
 
   @ParameterizedTest

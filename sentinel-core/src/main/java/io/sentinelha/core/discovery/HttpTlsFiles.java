@@ -67,7 +67,7 @@ record HttpTlsFiles(
                 certificate.get().toFile(),
                 key.get().toFile(),
                 passphrase.map(Secret::text).orElse(null));
-        builder.keyManager(own.key(), own.certificates());
+        builder.keyManager(own.keyManagers());
       }
       return ((JdkSslContext) builder.build()).context();
     } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
