@@ -69,9 +69,27 @@ final class CopyConfigTest {
 
     assertThat(former.run("CONFIG GET timeout")).isEqualTo("timeout 300");
     assertThat(former.run("ACL USERS")).doesNotContain("job");
-    assertThat(succeeds("copy-config").err()).contains(other.address() + ": left out");
     assertThat(other.run("CONFIG GET timeout")).isEqualTo("timeout 0");
     assertThat(other.run("ACL USERS")).doesNotContain("job");
+  }
+
+  @Test
+  void aReplicaOfPriority0GetsTheUsersAndKeepsItsSettingsUnlessItIsNamed() throws IOException {
+    other.run("CONFIG SET replica-priority 0 timeout 300");
+    master.run("ACL SETUSER job on nopass");
+
+    assertThat(succeeds("copy-config").err()).contains(other.address() + ": keeps timeout");
+    assertThat(other.file).content().contains("user job ");
+
+    master.run("ACL DELUSER job");
+    refused("deletes the user 'job'", "copy-config");
+    succeeds("copy-config", "--yes");
+    assertThat(other.run("ACL USERS")).doesNotContain("job");
+    assertThat(other.file).content().doesNotContain("user job ");
+    assertThat(other.run("CONFIG GET timeout")).isEqualTo("timeout 300");
+
+    succeeds("copy-config", "--to", other.address(), "--yes");
+    assertThat(other.run("CONFIG GET timeout")).isEqualTo("timeout 0");
   }
 
   @Test

@@ -24,9 +24,10 @@ import picocli.CommandLine.Option;
       "Copies the master's ACL users and comparable settings to the nodes that differ.",
       "",
       "It copies the settings that 'sentinel status' compares, and saves them. It leaves out"
-          + " accepted differences, and replicas of priority 0 that --to does not name. It asks"
-          + " before it replaces or deletes a user, lets a node evict keys, weakens its"
-          + " persistence, or overwrites what may be a former master's value."
+          + " accepted differences. A replica of priority 0 gets the users, but keeps its"
+          + " settings unless --to names it. The command asks before it replaces or deletes a"
+          + " user, lets a node evict keys, weakens its persistence, or overwrites what may be a"
+          + " former master's value."
     },
     footer = {
       "  sentinel copy-config mymaster --dry-run",
@@ -79,7 +80,7 @@ public final class CopyConfigCommand extends GroupChangeCommand {
     GroupLogins logins = logins(nodes);
     Plan plan = new Plan().step("source: " + source.address() + " of " + master.get());
     List<NodeChange> changes = new ArrayList<>();
-    for (NodeState node : targets(survey, plan)) {
+    for (NodeState node : targets(survey)) {
       List<Edit> edits = new ArrayList<>();
       // Users first, because an append-only file is loaded with the rights of one of them.
       if (!only.equals(Optional.of(Part.SETTINGS))) {
@@ -88,7 +89,10 @@ public final class CopyConfigCommand extends GroupChangeCommand {
       if (!only.equals(Optional.of(Part.USERS))) {
         edits.addAll(settings(survey, node, plan));
       }
-      changes.add(new NodeChange(node, edits));
+      // Even without edits the node is saved, because an interrupted run may have changed it.
+      if (!only.equals(Optional.of(Part.SETTINGS)) || !keepsItsSettings(survey, node)) {
+        changes.add(new NodeChange(node, edits));
+      }
     }
     if (changes.stream().anyMatch(change -> !change.edits().isEmpty())) {
       changes.add(new NodeChange(source, List.of())); // Its values may be unsaved.
@@ -107,23 +111,20 @@ public final class CopyConfigCommand extends GroupChangeCommand {
         });
   }
 
-  private List<NodeState> targets(Survey survey, Plan plan) {
-    List<NodeState> targets = new ArrayList<>();
-    for (NodeState node : to.map(at -> List.of(find(at, survey.nodes()))).orElse(survey.nodes())) {
-      if (node.equals(survey.source())) {
-        continue;
-      }
-      if (to.isEmpty()
-          && !node.equals(survey.master())
-          && node.setting("replica-priority").equals("0")) {
-        plan.step(
-            "%s: left out, because it has priority 0; to change it, add --to %1$s"
-                .formatted(node.address()));
-      } else {
-        targets.add(node);
-      }
-    }
-    return targets;
+  private List<NodeState> targets(Survey survey) {
+    return to.map(at -> List.of(find(at, survey.nodes()))).orElse(survey.nodes()).stream()
+        .filter(node -> !node.equals(survey.source()))
+        .toList();
+  }
+
+  /**
+   * Settings matter when a replica is promoted, so one that never is may differ on purpose. Users
+   * matter at once, because every replica serves the data.
+   */
+  private boolean keepsItsSettings(Survey survey, NodeState node) {
+    return to.isEmpty()
+        && !node.equals(survey.master())
+        && node.setting("replica-priority").equals("0");
   }
 
   private static NodeState find(String address, List<NodeState> nodes) {
@@ -149,6 +150,10 @@ public final class CopyConfigCommand extends GroupChangeCommand {
       String name = difference.name();
       if (survey.policy().accepted().covers(name, source.address(), node.address())) {
         plan.step("%s: keeps %s, an accepted difference".formatted(node.address(), name));
+      } else if (keepsItsSettings(survey, node)) {
+        plan.step(
+            "%s: keeps %s, because it has priority 0; to change it, add --to %1$s"
+                .formatted(node.address(), name));
       } else if (IMMUTABLE.contains(name)) {
         plan.step("%s: cannot change while it runs: %s".formatted(node.address(), difference));
         immutable.computeIfAbsent(node.address(), key -> new ArrayList<>()).add(name);

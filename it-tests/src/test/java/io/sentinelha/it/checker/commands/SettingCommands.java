@@ -67,7 +67,7 @@ final class SettingCommands {
     }
   }
 
-  /** Copies from the master or the ordinary replica to all nodes that can be promoted. */
+  /** Copies the users to all nodes, and the settings to those that can be promoted. */
   record CopyConfig(boolean isFromReplica, boolean isDoubtful) implements OperatorCommand {
     @Override
     public List<String> arguments(Situation situation) {
@@ -82,7 +82,7 @@ final class SettingCommands {
       return isFromReplica ? situation.ordinaryReplica() : situation.facts().master();
     }
 
-    private List<String> targets(Situation situation) {
+    private List<String> promotable(Situation situation) {
       return situation.shape().nodes().stream()
           .filter(node -> !situation.facts().setting(node, "replica-priority").equals("0"))
           .toList();
@@ -90,7 +90,8 @@ final class SettingCommands {
 
     @Override
     public GroupFacts predict(Situation situation) {
-      return copy(situation.facts(), source(situation), targets(situation));
+      return copy(
+          situation.facts(), source(situation), promotable(situation), situation.shape().nodes());
     }
 
     @Override
@@ -109,17 +110,19 @@ final class SettingCommands {
     @Override
     public GroupFacts predict(Situation situation) {
       GroupFacts facts = situation.facts();
-      return copy(facts, facts.master(), List.of(situation.ordinaryReplica()));
+      List<String> named = List.of(situation.ordinaryReplica());
+      return copy(facts, facts.master(), named, named);
     }
   }
 
-  private static GroupFacts copy(GroupFacts facts, String source, List<String> targets) {
+  private static GroupFacts copy(
+      GroupFacts facts, String source, List<String> getSettings, List<String> getUsers) {
     return facts
         .with(
-            targets,
+            getSettings,
             FactKind.SETTING,
             settings -> COPIED.forEach(name -> settings.put(name, facts.setting(source, name))))
-        .replacing(targets, FactKind.LOGIN, facts.of(source, FactKind.LOGIN))
-        .replacing(targets, FactKind.PERMISSION, facts.of(source, FactKind.PERMISSION));
+        .replacing(getUsers, FactKind.LOGIN, facts.of(source, FactKind.LOGIN))
+        .replacing(getUsers, FactKind.PERMISSION, facts.of(source, FactKind.PERMISSION));
   }
 }
