@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sentinelha.cli.SupervisedGroup.Member;
 import io.sentinelha.testkit.NeedsRedis;
 import io.sentinelha.testkit.ServerBinary;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -69,6 +70,30 @@ final class PersistenceChangeTest {
       eventually(() -> server.run("PING").equals("PONG"));
       assertThat(server.run("GET key")).isEqualTo("value");
     }
+  }
+
+  @Test
+  void aRestrictedOperatorTurnsTheFileOnAndOffAndOnlyTheChangeTakesASnapshot() throws Exception {
+    for (Member server : group.servers) {
+      server.run("ACL SETUSER default -acl");
+    }
+    assertThat(group.cli("set-server", "save", "3600", "1").status()).isZero();
+
+    CliResult on = group.cli("set-server", "appendonly", "yes");
+    assertThat(on.status()).as(on.toString()).isZero();
+    assertThat(on.err()).contains("not checked, because " + master.address());
+
+    long before = snapshots();
+    for (int run = 0; run < 2; run++) {
+      CliResult off = group.cli("set-server", "appendonly", "no", "--yes");
+      assertThat(off.status()).as(off.toString()).isZero();
+      assertThat(snapshots()).isEqualTo(before + 1);
+    }
+  }
+
+  private long snapshots() throws IOException {
+    return Long.parseLong(
+        master.run("INFO persistence").replaceAll("(?s).*rdb_saves:(\\d+).*", "$1"));
   }
 
   @Test

@@ -32,10 +32,22 @@ final class AofReplayCheck {
   /** Says why a node must not get an append-only file with the users that it has. */
   static Optional<String> ofNewFile(NodeState node) {
     if (node.setting("appendonly").equals("yes")
+        || node.userLines().isEmpty()
         || replay(node, node.user(AclRules.DEFAULT_USER)) != AofReplay.SKIPS_ORDINARY_WRITES) {
       return Optional.empty();
     }
     return Optional.of(describe(node));
+  }
+
+  /** The warning for a node that has not shown its users to {@link #ofNewFile}. */
+  static Optional<String> whyUnchecked(NodeState node) {
+    if (node.setting("appendonly").equals("yes") || !node.userLines().isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        ("warning: not checked, because %s refuses ACL LIST: a restart loses the writes of"
+                + " transactions and scripts that its user 'default' may not run")
+            .formatted(node.address()));
   }
 
   private static AofReplay replay(NodeState node, AclRules rules) {

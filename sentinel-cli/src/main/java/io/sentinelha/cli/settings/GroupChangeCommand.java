@@ -83,9 +83,8 @@ abstract class GroupChangeCommand extends ClientCommand {
    */
   abstract Plan plan(List<NodeState> nodes);
 
-  /** Whether the survey includes the users, which needs the permission for ACL LIST. */
-  boolean readsUsers() {
-    return true;
+  NodeState.Users surveyedUsers() {
+    return NodeState.Users.REQUIRED;
   }
 
   DataGroup connect() {
@@ -99,7 +98,7 @@ abstract class GroupChangeCommand extends ClientCommand {
     try (DataGroup group = connect()) {
       group.nodes().forEach(n -> report.record(n.address(), ChangeReport.Result.UNCHANGED, ""));
       report.unreachable(group.missing());
-      List<NodeState> nodes = NodeState.read(group, readsUsers());
+      List<NodeState> nodes = NodeState.read(group, surveyedUsers());
       try {
         carryOut(plan(nodes));
       } finally {

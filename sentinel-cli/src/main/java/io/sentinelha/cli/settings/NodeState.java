@@ -1,6 +1,7 @@
 package io.sentinelha.cli.settings;
 
 import io.sentinelha.cli.client.DataGroup;
+import io.sentinelha.cli.client.ErrorReplyException;
 import io.sentinelha.cli.client.NodeConnection;
 import io.sentinelha.cli.client.Progress;
 import io.sentinelha.core.acl.AclRules;
@@ -16,24 +17,42 @@ import java.util.Map;
 /** A data node's settings and users before a change. */
 final class NodeState extends GroupMember {
 
+  /** Whether a survey includes the users, which needs the permission for ACL LIST. */
+  enum Users {
+    OMITTED,
+    IF_PERMITTED,
+    REQUIRED
+  }
+
   private final Map<String, String> settings;
   private final List<String> userLines;
   private final Map<String, AclRules> users;
 
-  NodeState(NodeConnection connection, Opener opener, boolean withUsers) throws IOException {
+  NodeState(NodeConnection connection, Opener opener, Users wanted) throws IOException {
     super(connection, opener);
     refresh(); // Connecting to the other nodes may have outlasted this one's idle timeout.
     this.settings = connection().settings("*");
-    this.userLines = withUsers ? connection().texts("ACL", "LIST") : List.of();
+    this.userLines = readUsers(wanted);
     this.users = AclRules.parse(userLines);
   }
 
+  private List<String> readUsers(Users wanted) throws IOException {
+    try {
+      return wanted == Users.OMITTED ? List.of() : connection().texts("ACL", "LIST");
+    } catch (ErrorReplyException e) {
+      if (wanted == Users.REQUIRED) {
+        throw e;
+      }
+      return List.of();
+    }
+  }
+
   /** Reads every node that is connected, the master first. */
-  static List<NodeState> read(DataGroup group, boolean withUsers) {
+  static List<NodeState> read(DataGroup group, Users users) {
     List<NodeState> nodes = new ArrayList<>();
     for (NodeConnection node : group.nodes()) {
       try {
-        NodeState state = new NodeState(node, () -> group.reopen(node), withUsers);
+        NodeState state = new NodeState(node, () -> group.reopen(node), users);
         state.setStandbyLink(group.standbyLink());
         nodes.add(state);
       } catch (IOException e) {

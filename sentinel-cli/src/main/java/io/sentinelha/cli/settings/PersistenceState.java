@@ -51,6 +51,11 @@ record PersistenceState(NodeFacts facts) {
     return snapshots().lastSave() == Outcome.FAILED;
   }
 
+  /** Whether this process has written a snapshot, and its latest attempt has succeeded. */
+  boolean hasSnapshot() {
+    return snapshots().saves() > 0 && !isWriting() && !hasSnapshotFailed();
+  }
+
   private AppendOnlyFile file() {
     return facts.persistence().aof();
   }

@@ -36,6 +36,12 @@ record PersistenceWait(NodeState node, Progress progress) {
         awaitAof();
       }
     } else if (!current("save").isEmpty()) {
+      // A playbook repeats "appendonly no". After an interrupted run, the snapshot may be missing.
+      boolean isRepeated =
+          !mayStartSnapshots && !movesFiles && node.setting("appendonly").equals("no");
+      if (isRepeated && state().hasSnapshot()) {
+        return;
+      }
       start("BGSAVE", isForced);
       if (awaitIdle("to write a snapshot").hasSnapshotFailed()) {
         throw new IOException("it cannot write a snapshot" + ADVICE);

@@ -51,8 +51,15 @@ public final class SetServerCommand extends GroupChangeCommand {
   }
 
   @Override
-  boolean readsUsers() {
-    return name.matches("protected-mode|appendonly");
+  NodeState.Users surveyedUsers() {
+    if (name.equals("protected-mode")) {
+      return NodeState.Users.REQUIRED;
+    }
+    return turnsOnAof() ? NodeState.Users.IF_PERMITTED : NodeState.Users.OMITTED;
+  }
+
+  private boolean turnsOnAof() {
+    return name.equals("appendonly") && value.equalsIgnoreCase("yes");
   }
 
   @Override
@@ -62,6 +69,9 @@ public final class SetServerCommand extends GroupChangeCommand {
     GroupPolicy policy = policy();
     SettingChecks.obstacle(name, value, nodes, policy.isGuarded()).ifPresent(this::refuse);
     Plan plan = new Plan();
+    if (turnsOnAof()) {
+      nodes.forEach(node -> AofReplayCheck.whyUnchecked(node).ifPresent(plan::step));
+    }
     Map<String, String> change = Map.of(name, SettingChecks.normalized(name, value));
     nodes.forEach(node -> SettingChecks.dataLoss(node, change).ifPresent(plan::destroys));
     if (name.matches("(replica|slave)-priority") && Set.copyOf(oldValues.values()).size() > 1) {

@@ -33,7 +33,7 @@ final class NodeStateTest {
     try (server;
         NodeConnection first = client.openAsNode()) {
       closeOtherConnections();
-      try (NodeState node = new NodeState(first, client::openAsNode, true)) {
+      try (NodeState node = new NodeState(first, client::openAsNode, NodeState.Users.REQUIRED)) {
         assertThat(node.hasUser("default")).isTrue();
 
         closeOtherConnections();
