@@ -114,7 +114,7 @@ final class GroupCommandsTest {
     String monitor = "monitor m 127.0.0.1:" + replica + " 1 --settings " + file + " -p " + port;
 
     Files.writeString(file, "# the group's login\n\nauth-pass \"a b\"\n");
-    succeed(monitor);
+    assertThat(succeed(monitor).err()).contains("replicates from", "after REPLICAOF NO ONE");
     assertThat(field(port, "port")).isEqualTo("" + master);
     await().atMost(PATIENCE).until(() -> field(port, "num-slaves").equals("1"));
     await()

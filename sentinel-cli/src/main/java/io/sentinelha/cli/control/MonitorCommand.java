@@ -2,6 +2,7 @@ package io.sentinelha.cli.control;
 
 import io.sentinelha.cli.client.ClientCommand;
 import io.sentinelha.cli.client.CommandFailedException;
+import io.sentinelha.cli.client.Consent;
 import io.sentinelha.cli.client.Durations;
 import io.sentinelha.cli.client.Instance;
 import io.sentinelha.cli.client.MasterName;
@@ -61,7 +62,8 @@ public final class MonitorCommand extends ClientCommand {
 
   @Option(
       names = "--yes",
-      description = "Do not ask before setting a quorum that cannot be reached.")
+      description =
+          "Do not ask before setting a quorum that cannot be reached, or monitoring a replica's master.")
   private boolean yes;
 
   @Option(
@@ -82,6 +84,7 @@ public final class MonitorCommand extends ClientCommand {
   private int waitMillis;
 
   private boolean isQuorumConfirmed;
+  private boolean isMasterConfirmed;
 
   @Override
   public Integer call() {
@@ -120,7 +123,8 @@ public final class MonitorCommand extends ClientCommand {
       isQuorumConfirmed = true;
     }
     List<SupervisorClient> changed = all ? supervisors : List.of(target);
-    Registration current = wanted.atCurrentMaster(changed);
+    Registration current =
+        wanted.atCurrentMaster(changed, top -> confirmMaster(wanted.node(), top));
     SupervisorResults results = SupervisorResults.apply(target, changed, current::applyTo);
     if (!current.node().equals(wanted.node())) {
       err()
@@ -129,6 +133,20 @@ public final class MonitorCommand extends ClientCommand {
       err().flush();
     }
     return results;
+  }
+
+  /** The node may belong to that master's group, or be a new master that copies its data. */
+  private void confirmMaster(Endpoint node, Endpoint top) {
+    if (isMasterConfirmed) {
+      return;
+    }
+    warn(
+        ("%s replicates from %s, so the supervisors will manage that server and keep %1$s its"
+                + " replica. If %1$s is to become a separate master, monitor it only after"
+                + " REPLICAOF NO ONE")
+            .formatted(node, top));
+    Consent.SCRIPTS_PROCEED.require("", yes);
+    isMasterConfirmed = true;
   }
 
   /** Those that the operator named, the one that answers first, and the peers of all masters. */

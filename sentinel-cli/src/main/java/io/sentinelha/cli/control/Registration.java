@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * What {@code monitor} asks of the supervisors. Applying it again changes only the settings, and
@@ -40,8 +41,10 @@ record Registration(String name, Endpoint node, long quorum, SettingArguments se
   /**
    * The same with the group's present master, as the supervisors know it or else as its nodes do.
    * After a failover, the given node may be a replica or dead.
+   *
+   * @param confirm gets a master that only the nodes name, and may throw
    */
-  Registration atCurrentMaster(List<SupervisorClient> supervisors) {
+  Registration atCurrentMaster(List<SupervisorClient> supervisors, Consumer<Endpoint> confirm) {
     Optional<KnownGroup> newest = Optional.empty();
     for (SupervisorClient supervisor : supervisors) {
       try {
@@ -57,6 +60,9 @@ record Registration(String name, Endpoint node, long quorum, SettingArguments se
         newest
             .map(group -> group.isMaster(node) ? node : group.master())
             .orElseGet(() -> topOfReplication(supervisors.get(0)));
+    if (newest.isEmpty() && !master.equals(node)) {
+      confirm.accept(master);
+    }
     return new Registration(name, master, quorum, settings);
   }
 
