@@ -106,7 +106,7 @@ frameworks-check: ## Celery, RQ, Spring and Redisson with default timeouts and a
 	$(MVN) package -pl it-tests -am -Dtest=FrameworksTest -Dframeworks.timed=true -Dsurefire.failIfNoSpecifiedTests=false
 
 libraries-check: ## all client libraries with a ledger through faults, at guarded and lossless; ARGS
-	$(MVN) package -pl it-tests -am -Dtest=LibraryLedgersTest -Dsoak=true $(ARGS) -Dsurefire.failIfNoSpecifiedTests=false
+	$(MVN) package -pl it-tests -am -Dtest='LibraryLedgersTest,StalledReplicasTest' -Dsoak=true $(ARGS) -Dsurefire.failIfNoSpecifiedTests=false
 
 standby-check: ## move in, follow a second site with 1 GB, and kill switchovers at each step; ARGS
 	$(MVN) package -pl it-tests -am -Dtest='MovingInTest,TwoSitesTest,InterruptedSwitchoverTest' -Dsoak=true $(ARGS) -Dsurefire.failIfNoSpecifiedTests=false
