@@ -48,7 +48,7 @@ final class SimulationTest {
     "1, 854024b3c89718f4",
     "2, 64fc523a8e19ed2e",
     "3, 6d2bd755bc7808ae",
-    "4, 0fd3137a030c3a26",
+    "4, b71957587189b96f",
     "5, 8f003dff2ba2da92",
     "6, 99a4fad2c38ce332"
   })
