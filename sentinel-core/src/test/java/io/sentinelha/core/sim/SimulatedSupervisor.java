@@ -283,6 +283,7 @@ public final class SimulatedSupervisor extends SimulatedSentinel {
     DecisionHash.of(event, world.journal);
     engine = beforeStep.apply(engine);
     List<Effect> effects = stepper.step(engine, localNow(), event);
+    engine.checkInvariants();
     int incarnationAtStart = incarnation();
     for (int i = 0; i < effects.size() && incarnationAtStart == incarnation(); i++) {
       Effect effect = effects.get(i);

@@ -93,7 +93,7 @@ public final class FailoverRecorder implements FailoverObserver {
     long lastHeard = wasHeard ? node.link.view().lastValidReply() : EngineTime.NEVER;
     // A demoted master still replies, but accepts no writes.
     boolean isDemoted = why == Cause.ACTS_AS_REPLICA;
-    long lastServed = why == Cause.ISOLATED ? master.writeRefusal.since() : lastHeard;
+    long lastServed = why == Cause.ISOLATED ? master.guard().refusal.since() : lastHeard;
     outageLog.begin(why, isDemoted ? lastAsMaster : lastServed);
     noteOutage(What.DOWN, ctx.myId, TimelineDetails.of(why, master, ctx.now));
   }

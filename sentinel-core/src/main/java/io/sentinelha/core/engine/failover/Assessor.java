@@ -109,7 +109,7 @@ public record Assessor(EngineContext ctx, MonitoredMaster master) {
   private long excusedMillis() {
     return master.role.isStandby()
         ? Long.MAX_VALUE / 2
-        : master.writeRefusal.excusedMillis(master.settings(), ctx.now);
+        : master.guard().refusal.excusedMillis(master.settings(), ctx.now);
   }
 
   /** The data that a successor should have. Replicas with other data rank lower. */

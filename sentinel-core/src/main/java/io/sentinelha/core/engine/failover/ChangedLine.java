@@ -23,19 +23,19 @@ import java.util.Optional;
 public record ChangedLine(EngineContext ctx, MonitoredMaster master) {
 
   public void begin(Event.MonitorLineChanged line) {
-    master.changedLine = Optional.of(line);
+    master.requests.changedLine = Optional.of(line);
     master.scheduleEvaluation();
   }
 
   public void run() {
-    if (master.changedLine.isPresent() && master.isIdle() && isDecided()) {
+    if (master.requests.changedLine.isPresent() && master.isIdle() && isDecided()) {
       end();
     }
   }
 
   public void end() {
-    master.changedLine.ifPresent(line -> ctx.answerWhenSaved(line.requestId()));
-    master.changedLine = Optional.empty();
+    master.requests.changedLine.ifPresent(line -> ctx.answerWhenSaved(line.requestId()));
+    master.requests.changedLine = Optional.empty();
   }
 
   /** The named node, if it has taken over from the saved master. */
@@ -94,6 +94,6 @@ public record ChangedLine(EngineContext ctx, MonitoredMaster master) {
   }
 
   private Optional<DataNode> named() {
-    return master.changedLine.flatMap(line -> master.replica(line.named()));
+    return master.requests.changedLine.flatMap(line -> master.replica(line.named()));
   }
 }

@@ -75,8 +75,7 @@ public record DownQueries(EngineContext ctx, MonitoredMaster master) {
    */
   private boolean mayBeBlocked(PeerState voter) {
     boolean mayPostpone =
-        voter.reportedDown()
-            && (!master.settings().isLossless() || master.heldBackSince != EngineTime.NEVER);
+        voter.reportedDown() && (!master.settings().isLossless() || master.wasDelayed());
     return mayPostpone
         || master.pause.stamp() > 0
         || master.settings().failoverCooldownMillis() > 0;

@@ -7,7 +7,6 @@ import io.sentinelha.core.engine.model.MonitoredMaster;
 /** Starts an election for a master that is objectively down, when it is this supervisor's turn. */
 public record ElectionTrigger(EngineContext ctx, MonitoredMaster master) {
   public void run() {
-    master.isBlockAnnounced &= master.isObjectivelyDown();
     if (!master.isIdle()
         || !master.isObjectivelyDown()
         || new FailoverInhibitors(ctx, master).blocksNow()) {

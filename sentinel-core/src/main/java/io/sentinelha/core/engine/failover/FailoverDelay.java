@@ -2,7 +2,6 @@ package io.sentinelha.core.engine.failover;
 
 import io.sentinelha.core.engine.Restraint;
 import io.sentinelha.core.engine.context.EngineContext;
-import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.WaitReason;
 import java.util.Optional;
@@ -15,10 +14,10 @@ record FailoverDelay(EngineContext ctx, MonitoredMaster master) {
 
   /** The wait that holds back the failover now; empty if there is none, or its time is up. */
   Optional<Restraint> restraint() {
-    if (master.heldBackSince == EngineTime.NEVER) {
+    if (!master.wasDelayed()) {
       return Optional.empty();
     }
-    long until = master.heldBackSince + master.settings().maxFailoverDelayMillis();
+    long until = master.outage().delayedSince() + master.settings().maxFailoverDelayMillis();
     return ctx.now < until ? reason().map(why -> why.until(until)) : Optional.empty();
   }
 
@@ -27,10 +26,10 @@ record FailoverDelay(EngineContext ctx, MonitoredMaster master) {
    * candidate's. Without an eligible replica there is nothing to hold back, so no time is used up.
    */
   void startClock() {
-    if (master.heldBackSince == EngineTime.NEVER
+    if (!master.wasDelayed()
         && reason().isPresent()
         && Assessor.assess(ctx, master).best().isPresent()) {
-      master.heldBackSince = ctx.now;
+      master.outage().beginDelay(ctx.now);
     }
   }
 

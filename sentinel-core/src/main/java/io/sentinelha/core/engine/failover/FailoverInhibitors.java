@@ -42,8 +42,7 @@ public record FailoverInhibitors(EngineContext ctx, MonitoredMaster master) {
       ctx.wakeAt(restraint.get().until());
       master.electionTimer
           .blocked(); // The backoff of earlier attempts must not outlast the restraint.
-      if (!master.isBlockAnnounced) {
-        master.isBlockAnnounced = true;
+      if (master.outage().holdBack()) {
         master.observer.blocked(restraint.get().reason());
         String details =
             details(restraint.get())

@@ -49,7 +49,7 @@ public record FailoverPauses(EngineContext ctx, MonitoredMaster master) {
     long version = master.scheduleSave();
     answer(); // Replies to a previous command that is still waiting.
     if (isNew) {
-      master.pauseReply =
+      master.requests.pauseReply =
           Optional.of(new PendingReply(command.requestId(), version, ctx.now + ANSWER_MILLIS));
     } else {
       ctx.answerWhenSaved(command.requestId());
@@ -84,6 +84,7 @@ public record FailoverPauses(EngineContext ctx, MonitoredMaster master) {
       master.peerStates().forEach(this::forward);
     }
     if (master
+        .requests
         .pauseReply
         .filter(r -> r.isDue(ctx, master.awaitsPeer(this::hasConfirmed)))
         .isPresent()) {
@@ -108,8 +109,8 @@ public record FailoverPauses(EngineContext ctx, MonitoredMaster master) {
 
   /** Replies to the waiting operator, if any, with the number of confirmations. */
   public void answer() {
-    master.pauseReply.ifPresent(reply -> reply.send(ctx, message()));
-    master.pauseReply = Optional.empty();
+    master.requests.pauseReply.ifPresent(reply -> reply.send(ctx, message()));
+    master.requests.pauseReply = Optional.empty();
   }
 
   private String message() {

@@ -22,7 +22,7 @@ public record IsolatedMaster(EngineContext ctx, MonitoredMaster master) {
 
   /** Polls the replicas of a master that refuses writes, and notes since when it is isolated. */
   public void run() {
-    WriteRefusal refusal = master.writeRefusal;
+    WriteRefusal refusal = master.guard().refusal;
     boolean isIsolated = false;
     if (refusesWrites()) {
       master.replicas().forEach(r -> r.pollInfo(Timings.WATCH_POLL));
@@ -32,7 +32,7 @@ public record IsolatedMaster(EngineContext ctx, MonitoredMaster master) {
               && !healthyReplicas().isEmpty();
     }
     if (isIsolated != (refusal.isolatedSince() != EngineTime.NEVER)) {
-      master.writeRefusal = refusal.withIsolatedSince(isIsolated ? ctx.now : EngineTime.NEVER);
+      master.guard().refusal = refusal.withIsolatedSince(isIsolated ? ctx.now : EngineTime.NEVER);
     }
   }
 
@@ -64,7 +64,7 @@ public record IsolatedMaster(EngineContext ctx, MonitoredMaster master) {
    * LosslessMaintenance}.
    */
   private boolean refusesWrites() {
-    return master.writeRefusal.isActive()
+    return master.guard().refusal.isActive()
         && !master.role.isStandby()
         && master.settings().enforcedGuard().isOn()
         && master.node().role.reported == Role.PRIMARY

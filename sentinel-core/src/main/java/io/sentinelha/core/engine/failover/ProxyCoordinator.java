@@ -41,22 +41,22 @@ public record ProxyCoordinator(EngineContext ctx, MonitoredMaster master) {
 
   public void reported(Event.ProxyReported e) {
     Status status = e.status();
-    boolean isNew = !master.proxies.containsKey(status.id());
-    if (isNew && master.proxies.size() >= MAX_PROXIES) {
+    boolean isNew = !master.proxies.registered.containsKey(status.id());
+    if (isNew && master.proxies.registered.size() >= MAX_PROXIES) {
       return;
     }
-    master.proxies.put(status.id(), new Registration(status, ctx.now));
+    master.proxies.registered.put(status.id(), new Registration(status, ctx.now));
     if (isNew) {
       announce(EventName.PROXY, status);
     }
-    master.proxyHold =
-        master.proxyHold.map(
+    master.proxies.hold =
+        master.proxies.hold.map(
             hold ->
                 hold.id() == status.holdId() && !hold.drained().contains(status.id())
                     ? hold.withDrained(
                         Stream.concat(hold.drained().stream(), Stream.of(status.id())).toList())
                     : hold);
-    if (isNew || master.proxyHold.isPresent()) {
+    if (isNew || master.proxies.hold.isPresent()) {
       master.scheduleEvaluation();
     } else {
       master.viewChanged();
@@ -64,7 +64,7 @@ public record ProxyCoordinator(EngineContext ctx, MonitoredMaster master) {
   }
 
   public void left(String id) {
-    Registration gone = master.proxies.remove(id);
+    Registration gone = master.proxies.registered.remove(id);
     if (gone != null) {
       announce(EventName.PROXY_LEFT, gone.status());
       master.scheduleEvaluation();
@@ -73,7 +73,7 @@ public record ProxyCoordinator(EngineContext ctx, MonitoredMaster master) {
 
   /** An operator holds the clients, while a standby takes over from the source. */
   public void hold(Event.HoldProxies command) {
-    master.heldUntil = ctx.now + command.millis();
+    master.proxies.heldUntil = ctx.now + command.millis();
     boolean isDrained = command.millis() > 0 && areDrained();
     ctx.answer(command.requestId(), new EngineReply.Count(isDrained ? 1 : 0));
     master.scheduleEvaluation();
@@ -81,26 +81,26 @@ public record ProxyCoordinator(EngineContext ctx, MonitoredMaster master) {
 
   /** Whether the master may be paused. The first call asks the proxies to hold. */
   boolean areDrained() {
-    if (master.proxies.isEmpty() && master.proxyHold.isEmpty()) {
+    if (master.proxies.registered.isEmpty() && master.proxies.hold.isEmpty()) {
       return true;
     }
     long epoch = master.configEpoch.value();
-    if (master.proxyHold.filter(hold -> hold.fromEpoch() == epoch).isEmpty()) {
+    if (master.proxies.hold.filter(hold -> hold.fromEpoch() == epoch).isEmpty()) {
       ProxyHold hold = new ProxyHold(ctx.now + 1, epoch, Stage.DRAINING, ctx.now, List.of());
-      master.proxyHold = Optional.of(hold);
-      String count = " proxies " + master.proxies.size();
+      master.proxies.hold = Optional.of(hold);
+      String count = " proxies " + master.proxies.registered.size();
       master.events.publish(EventName.PROXY_HOLD, count);
       master.scheduleEvaluation();
     }
-    return master.proxyHold.orElseThrow().stage() == Stage.SWITCHING;
+    return master.proxies.hold.orElseThrow().stage() == Stage.SWITCHING;
   }
 
   /** Expires registrations and ends the drain. It runs before the rules that wait for that. */
   public void beforeFailover() {
-    if (master.proxies.isEmpty() && master.proxyHold.isEmpty()) {
+    if (master.proxies.registered.isEmpty() && master.proxies.hold.isEmpty()) {
       return;
     }
-    for (Registration proxy : List.copyOf(master.proxies.values())) {
+    for (Registration proxy : List.copyOf(master.proxies.registered.values())) {
       if (ctx.isDue(proxy.reportedAt() + EXPIRY_MILLIS)) {
         if (awaited().contains(proxy)) {
           announce(EventName.PROXY_TIMEOUT, proxy.status());
@@ -108,7 +108,7 @@ public record ProxyCoordinator(EngineContext ctx, MonitoredMaster master) {
         left(proxy.status().id());
       }
     }
-    master.proxyHold.filter(hold -> hold.stage() == Stage.DRAINING).ifPresent(this::drain);
+    master.proxies.hold.filter(hold -> hold.stage() == Stage.DRAINING).ifPresent(this::drain);
   }
 
   private void drain(ProxyHold hold) {
@@ -127,7 +127,7 @@ public record ProxyCoordinator(EngineContext ctx, MonitoredMaster master) {
       new FailoverAbort(ctx, master).abort(EventName.ABORT_MASTER_TIMEOUT, why);
     } else {
       passOver(pending);
-      master.proxyHold = Optional.of(hold.to(Stage.SWITCHING, ctx.now));
+      master.proxies.hold = Optional.of(hold.to(Stage.SWITCHING, ctx.now));
     }
   }
 
@@ -143,9 +143,11 @@ public record ProxyCoordinator(EngineContext ctx, MonitoredMaster master) {
   /** The proxies for which the hold's current stage waits. */
   private List<Registration> awaited() {
     long epoch = master.configEpoch.value();
-    return master.proxyHold.stream()
+    return master.proxies.hold.stream()
         .flatMap(
-            hold -> master.proxies.values().stream().filter(p -> awaits(hold, p.status(), epoch)))
+            hold ->
+                master.proxies.registered.values().stream()
+                    .filter(p -> awaits(hold, p.status(), epoch)))
         .toList();
   }
 
@@ -160,13 +162,13 @@ public record ProxyCoordinator(EngineContext ctx, MonitoredMaster master) {
 
   /** Moves or releases the proxies, once the switch has succeeded or failed. */
   public void afterFailover() {
-    ProxyHold hold = master.proxyHold.orElse(null);
+    ProxyHold hold = master.proxies.hold.orElse(null);
     if (hold == null || !master.isAddressSaved()) {
       return;
     }
     if (master.configEpoch.value() != hold.fromEpoch()) {
       move(hold);
-    } else if (master.isIdle() && ctx.isDue(master.heldUntil)) {
+    } else if (master.isIdle() && ctx.isDue(master.proxies.heldUntil)) {
       release(hold);
     }
   }
@@ -175,7 +177,7 @@ public record ProxyCoordinator(EngineContext ctx, MonitoredMaster master) {
     ProxyHold hold = before.stage() == Stage.MOVING ? before : before.to(Stage.MOVING, ctx.now);
     long epoch = master.configEpoch.value();
     if (before.stage() != Stage.MOVING) {
-      master.proxyHold = Optional.of(hold);
+      master.proxies.hold = Optional.of(hold);
       master.viewChanged();
       master.events.publish(EventName.PROXY_MOVE, " epoch " + epoch);
     }
@@ -191,8 +193,8 @@ public record ProxyCoordinator(EngineContext ctx, MonitoredMaster master) {
   }
 
   private void release(ProxyHold hold) {
-    master.proxyHold = Optional.empty();
-    master.heldUntil = EngineTime.NEVER;
+    master.proxies.hold = Optional.empty();
+    master.proxies.heldUntil = EngineTime.NEVER;
     master.viewChanged();
     String duration = " ms " + (ctx.now + 1 - hold.id());
     master.events.publish(EventName.PROXY_RELEASE, duration);
@@ -200,9 +202,9 @@ public record ProxyCoordinator(EngineContext ctx, MonitoredMaster master) {
 
   public ProxyState stateOf() {
     return new ProxyState(
-        List.copyOf(master.proxies.values()),
+        List.copyOf(master.proxies.registered.values()),
         master.isAddressSaved() ? master.configEpoch.value() : 0,
-        master.proxyHold.map(ProxyHold::id).orElse(0L));
+        master.proxies.hold.map(ProxyHold::id).orElse(0L));
   }
 
   private void announce(EventName event, Status proxy) {

@@ -5,7 +5,6 @@ import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.Restraint;
 import io.sentinelha.core.engine.TextValidator;
 import io.sentinelha.core.engine.context.EngineContext;
-import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.model.Assessment;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover.Selecting;
@@ -111,7 +110,7 @@ class RedisSelectionStrategy implements SelectionStrategy {
             .reasonToWait()
             .map(WaitReason::text)
             .or(() -> ofReplica.map(r -> ctx.announced(chosen.address) + ": " + r));
-    if (why.isPresent() && (selecting.forced() || master.heldBackSince != EngineTime.NEVER)) {
+    if (why.isPresent() && (selecting.forced() || master.wasDelayed())) {
       String by = selecting.forced() ? "an operator" : "max-failover-delay";
       master.observer.assessed(
           "writes may be lost, because " + by + " overrode this: " + why.get());

@@ -26,7 +26,7 @@ public record RemovalHandler(EngineContext ctx, MonitoredMaster master) {
 
   public void execute(Event.RemoveNode command) {
     Optional<String> refusal;
-    if (master.memberRemoval.isPresent() || master.removalReply.isPresent()) {
+    if (master.requests.memberRemoval.isPresent() || master.requests.removalReply.isPresent()) {
       refusal = Optional.of("INPROG Another removal is in progress: try again in a few seconds");
     } else if (command.kind() == Kind.REPLICA) {
       refusal = removeReplica(command);
@@ -71,7 +71,7 @@ public record RemovalHandler(EngineContext ctx, MonitoredMaster master) {
       // First the replica set: as long as the server is a member, a view change may need it.
       String id = member.get().id();
       master.node().send(new LinkRequest.RemoveMember(id));
-      master.memberRemoval =
+      master.requests.memberRemoval =
           Optional.of(new MemberRemoval(command.requestId(), removal, id, ctx.now + WAIT_MILLIS));
     }
     return Optional.empty();
@@ -119,21 +119,21 @@ public record RemovalHandler(EngineContext ctx, MonitoredMaster master) {
   private void propagate(long requestId, Removal removal) {
     new RemovalTracker(ctx, master).add(removal);
     master.node().scheduleInfo();
-    master.memberRemoval = Optional.empty();
-    master.removalReply =
+    master.requests.memberRemoval = Optional.empty();
+    master.requests.removalReply =
         Optional.of(new PendingReply(requestId, master.scheduleSave(), ctx.now + WAIT_MILLIS));
   }
 
   /** The master has answered REPLICATION REMOVE. */
   public void answered(Optional<String> error) {
-    if (error.isPresent() && master.memberRemoval.isPresent()) {
+    if (error.isPresent() && master.requests.memberRemoval.isPresent()) {
       refuse(error.get());
     }
   }
 
   public void run() {
-    master.memberRemoval.ifPresent(this::awaitMaster);
-    master.removalReply.ifPresent(this::awaitPeers);
+    master.requests.memberRemoval.ifPresent(this::awaitMaster);
+    master.requests.removalReply.ifPresent(this::awaitPeers);
   }
 
   private void awaitMaster(MemberRemoval request) {
@@ -153,7 +153,7 @@ public record RemovalHandler(EngineContext ctx, MonitoredMaster master) {
   private void awaitPeers(PendingReply reply) {
     if (reply.isDue(ctx, master.awaitsPeer(this::hasConfirmed))) {
       reply.send(ctx, outcome());
-      master.removalReply = Optional.empty();
+      master.requests.removalReply = Optional.empty();
     } else {
       ctx.wakeAt(ctx.now + POLL_MILLIS); // A finished save does not wake an idle master.
     }
@@ -162,12 +162,13 @@ public record RemovalHandler(EngineContext ctx, MonitoredMaster master) {
   /** Replies to the waiting operator, if any. */
   public void refuse(String error) {
     master
+        .requests
         .memberRemoval
         .map(MemberRemoval::requestId)
-        .or(() -> master.removalReply.map(PendingReply::requestId))
+        .or(() -> master.requests.removalReply.map(PendingReply::requestId))
         .ifPresent(id -> ctx.refuse(id, error));
-    master.memberRemoval = Optional.empty();
-    master.removalReply = Optional.empty();
+    master.requests.memberRemoval = Optional.empty();
+    master.requests.removalReply = Optional.empty();
   }
 
   private boolean hasConfirmed(PeerState peerState) {

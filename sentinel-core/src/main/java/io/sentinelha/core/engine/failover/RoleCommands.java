@@ -10,6 +10,7 @@ import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover.AwaitingPromotion;
 import io.sentinelha.core.engine.model.MonitoredMaster;
+import io.sentinelha.core.engine.model.ProvenanceRules;
 import io.sentinelha.core.engine.model.ReleasedNodes;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -37,7 +38,9 @@ public record RoleCommands(EngineContext ctx, MonitoredMaster master) {
     if (new ChangedLine(ctx, master).spares(node)) {
       return Optional.of(LeftAlone.IN_MONITOR_LINE);
     }
-    return node.holdsOnlyCopyFor(target) ? Optional.of(LeftAlone.ONLY_COPY) : Optional.empty();
+    return ProvenanceRules.holdsOnlyCopyFor(node, target)
+        ? Optional.of(LeftAlone.ONLY_COPY)
+        : Optional.empty();
   }
 
   /**

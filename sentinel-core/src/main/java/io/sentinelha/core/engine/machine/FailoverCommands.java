@@ -22,26 +22,26 @@ record FailoverCommands(EngineContext ctx, MonitoredMaster master) {
       begin(requestId, command);
       return;
     }
-    master.deferredCommands.add(new DeferredCommand(requestId, command, ctx.now));
+    master.requests.deferredCommands.add(new DeferredCommand(requestId, command, ctx.now));
     master.nodes().stream().filter(node -> node.link.canSend(1)).forEach(DataNode::requestInfo);
     master.scheduleEvaluation();
   }
 
   /** Starts or refuses the commands that need wait no longer. */
   void run() {
-    for (DeferredCommand deferred : List.copyOf(master.deferredCommands)) {
+    for (DeferredCommand deferred : List.copyOf(master.requests.deferredCommands)) {
       if (master.nodes().stream().noneMatch(node -> owesInfo(node, deferred.since()))
           || !lacksReplica(deferred.command())
           || ctx.isDue(deferred.since() + Timings.WATCH_POLL)) {
-        master.deferredCommands.remove(deferred);
+        master.requests.deferredCommands.remove(deferred);
         begin(deferred.requestId(), deferred.command());
       }
     }
   }
 
   void refuseAll(String error) {
-    master.deferredCommands.forEach(deferred -> ctx.refuse(deferred.requestId(), error));
-    master.deferredCommands.clear();
+    master.requests.deferredCommands.forEach(deferred -> ctx.refuse(deferred.requestId(), error));
+    master.requests.deferredCommands.clear();
   }
 
   /** Why this supervisor cannot start an election for an operator now. */

@@ -93,6 +93,11 @@ public final class SupervisorEngine {
     return !ctx.tilt.isActive() && !ctx.durability.isFailing();
   }
 
+  /** Throws if the state is impossible. Tests and the simulation call this after every step. */
+  public void checkInvariants() {
+    registry.masters().forEach(MonitoredMaster::checkInvariants);
+  }
+
   /** A snapshot of the state. Cheap if little has changed since the last call. */
   public SupervisorView view() {
     return new SupervisorViewBuilder(ctx, registry).build();

@@ -74,10 +74,10 @@ record SupervisorViewBuilder(EngineContext ctx, MasterRegistry registry) {
         of(master, master.node()),
         master.configEpoch,
         master.settings(),
-        master.objectivelyDownSince,
+        master.objectivelyDownSince(),
         master.failover().wireName(),
         master.activeFailover().map(Failover.Active::forced).orElse(false),
-        master.guardUnsatisfied,
+        master.guard().isUnsatisfied,
         promotable,
         master.replicas().stream().map(replica -> of(master, replica)).toList(),
         master.peerStates().stream().map(peer -> of(master, peer)).toList(),
@@ -103,7 +103,7 @@ record SupervisorViewBuilder(EngineContext ctx, MasterRegistry registry) {
         role.received,
         master.current().feed,
         role.links.values().stream()
-            .filter(link -> master.proxies.containsKey(link.proxyId()))
+            .filter(link -> master.proxies.registered.containsKey(link.proxyId()))
             .toList(),
         role.completeAt,
         master.current().guardPoll.found.isStopped());

@@ -58,28 +58,16 @@ public final class DataNode {
   /** Whether the node has not been seen replicating from the master since the last failover. */
   private boolean awaitsRepointing;
 
-  Affiliation affiliation = Affiliation.UNKNOWN;
-
-  /** Whether it may have been the group's master, with writes and a replication ID of its own. */
-  boolean hasBeenMaster;
-
-  /** Whether it may have been the master before this supervisor first saw this process. */
-  boolean hasUnknownPast;
+  private Provenance provenance = Provenance.NONE;
 
   /** The replicas that were attached to it while it was a member. They outlive its restart. */
   List<Endpoint> ownReplicas = List.of();
-
-  /** Whether it had data when the master was seen to start empty, and has not synced since. */
-  boolean holdsOnlyCopy;
 
   /**
    * When SENTINEL RESET asked to forget it, if a failover may still need it; otherwise {@link
    * EngineTime#NEVER}.
    */
   long releasedAt = EngineTime.NEVER;
-
-  /** Whether it was last seen as an empty replica, but had synced by the time of its promotion. */
-  private boolean hasSyncedUnseen;
 
   /**
    * When this supervisor last sent the pause of a planned failover, until it lifts that; otherwise
@@ -96,8 +84,8 @@ public final class DataNode {
     this.group = group;
     this.address = address;
     this.link = new MonitorLink(ctx, Audience.DATA_NODE);
-    this.hasBeenMaster = assumed == Role.PRIMARY;
     this.role = new ObservedRole(assumed, ctx.now);
+    assume(assumed, ctx.now);
   }
 
   public LastInfo info() {
@@ -110,38 +98,15 @@ public final class DataNode {
 
   /** Whether clients that missed a failover may take it for the master. */
   public boolean mayBeFormerMaster() {
-    return hasBeenMaster || hasUnknownPast || affiliation == Affiliation.MEMBER;
+    return provenance.mayBeFormerMaster();
   }
 
-  /**
-   * Whether a sync from the other node would erase data that the other was seen to start without.
-   */
-  public boolean holdsOnlyCopyFor(DataNode other) {
-    return (holdsOnlyCopy && !other.holdsOnlyCopy) || (!other.isMaster() && isMissingFrom(other));
+  Provenance provenance() {
+    return provenance;
   }
 
-  /**
-   * The keys that the next master has taken since its promotion do not count, because news of a
-   * failover may come late. A node that has never reported its data counts until it does.
-   */
-  private boolean isMissingFrom(DataNode next) {
-    // It may have synchronized since it was seen empty; it then took over a replication ID.
-    boolean mayHaveSynced = !hasKeysUnlike(next) && hasPreviousIdOf(next);
-    boolean lacksData =
-        (next.data().wasEmptied() && !mayHaveSynced) || next.affiliation == Affiliation.UNRELATED;
-    return lacksData && !data().isEmpty() && !data().sharesIdWith(next.data());
-  }
-
-  /**
-   * Whether a master that was last seen empty had synced from this node's history. Towards other
-   * nodes it still counts as empty, because its source may have been empty too.
-   */
-  boolean wasCopiedUnseenBy(DataNode master) {
-    return master.hasSyncedUnseen && hasPreviousIdOf(master);
-  }
-
-  private boolean hasPreviousIdOf(DataNode other) {
-    return other.info.history().filter(own -> data().hasId(own.previousId())).isPresent();
+  void observe(Provenance.Evidence evidence) {
+    provenance = provenance.after(evidence);
   }
 
   /** Whether it has keys that the other node, which started empty, has never received. */
@@ -271,13 +236,9 @@ public final class DataNode {
     info = updated;
     infoText = reply.text();
     writes = writes.updatedBy(before, info, reply.changes(), infoRequestedAt());
-    hasSyncedUnseen |= before.data().wasEmptied() && info.hasSyncedSince(before);
-    hasSyncedUnseen &= !info.isReplica() && info.runId().equals(before.runId());
     if (!info.runId().equals(before.runId())) {
       task.refusedPromotion = false;
       aliases.clear();
-      affiliation = Affiliation.UNKNOWN;
-      hasUnknownPast &= before.runId().isEmpty();
     }
     if (!info.replicatesFrom().equals(before.replicatesFrom())) {
       role.followsSince = info.receivedAt();
@@ -349,12 +310,16 @@ public final class DataNode {
   /** Assumes a role until the node reports one. */
   void assume(Role assumed, long now) {
     role.assume(assumed, now);
-    hasBeenMaster |= assumed == Role.PRIMARY;
+    if (assumed == Role.PRIMARY) {
+      observe(Provenance.Evidence.CHOSEN_AS_MASTER);
+    }
   }
 
   public void beingPromoted(boolean isChosen) {
     task.beingPromoted = isChosen;
-    hasBeenMaster |= isChosen;
+    if (isChosen) {
+      observe(Provenance.Evidence.CHOSEN_AS_MASTER);
+    }
   }
 
   /** Requests on the previous connection will not be answered. */
@@ -376,5 +341,10 @@ public final class DataNode {
     roleRetry.reset();
     restartTracker.reset();
     scheduleInfo();
+  }
+
+  @Override
+  public String toString() {
+    return address.toString();
   }
 }

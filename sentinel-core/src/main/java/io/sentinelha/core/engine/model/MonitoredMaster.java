@@ -4,12 +4,10 @@ import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Electorate;
 import io.sentinelha.core.engine.Endpoint;
-import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.Guard;
 import io.sentinelha.core.engine.IgnoredHello;
 import io.sentinelha.core.engine.PrimarySettings;
-import io.sentinelha.core.engine.ProxyState;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.context.EngineContext;
@@ -76,46 +74,25 @@ public final class MonitoredMaster extends Schedulable {
 
   public FailoverPause pause = FailoverPause.NONE;
 
-  public Optional<PendingReply> pauseReply = Optional.empty();
-
-  public final List<DeferredCommand> deferredCommands = new ArrayList<>();
-
-  /** Present until the servers have shown what the change means. */
-  public Optional<Event.MonitorLineChanged> changedLine = Optional.empty();
+  public final PendingRequests requests = new PendingRequests();
 
   public FailbackState failback = FailbackState.NONE;
 
   /** When an operator last allowed a failover, by ending a pause or lowering the quorum. */
   public long resumedAt = EngineTime.NEVER;
 
-  /** The registered proxies by id. They are not saved: each one registers again every second. */
-  public final Map<String, ProxyState.Registration> proxies = new LinkedHashMap<>();
-
-  public Optional<ProxyHold> proxyHold = Optional.empty();
-
-  /** An operator's hold of the proxies lasts until then. */
-  public long heldUntil = EngineTime.NEVER;
-
+  public final GroupProxies proxies = new GroupProxies();
   public final RoleState role;
   public final RemovalLog removals;
 
   /** Its lossless group's replica sets, as the servers or the peers last reported them. */
   public Optional<View> rememberedView;
 
-  public Optional<MemberRemoval> memberRemoval = Optional.empty();
-  public Optional<PendingReply> removalReply = Optional.empty();
-
   /** By the sender's id. */
   public final Map<String, IgnoredHello> ignoredHellos = new LinkedHashMap<>();
 
   /** When the master was last replaced. */
   public long movedAt = EngineTime.NEVER;
-
-  /** Whether {@code +failover-held-back} was published for this outage. */
-  public boolean isBlockAnnounced;
-
-  /** When a protective wait first held back the failover of this outage. */
-  public long heldBackSince = EngineTime.NEVER;
 
   /** Until then, a new master is not announced where a redis-sentinel would see it. */
   public long quietUntil = EngineTime.NEVER;
@@ -124,9 +101,11 @@ public final class MonitoredMaster extends Schedulable {
   private Optional<String> lastLeader = Optional.empty();
 
   private long evaluatedAt = EngineTime.NEVER;
-  public long objectivelyDownSince = EngineTime.NEVER;
-  public boolean guardUnsatisfied;
-  public WriteRefusal writeRefusal = WriteRefusal.NONE;
+
+  /** Present while the master is marked as down. */
+  private Optional<Outage> outage = Optional.empty();
+
+  private GuardState guard = new GuardState();
 
   // Caches, cleared on every change.
   private Optional<DurableState.Primary> durable = Optional.empty();
@@ -293,11 +272,30 @@ public final class MonitoredMaster extends Schedulable {
 
   /** Whether the master still had no good replica after a whole down-after of isolation. */
   public boolean isIsolated() {
-    return writeRefusal.isIsolationConfirmed(group.settings, node().info().receivedAt());
+    return guard.refusal.isIsolationConfirmed(group.settings, node().info().receivedAt());
+  }
+
+  public GuardState guard() {
+    return guard;
+  }
+
+  /** The present outage. The master must be marked as down. */
+  public Outage outage() {
+    return outage.orElseThrow();
+  }
+
+  /** {@link EngineTime#NEVER} if it is not objectively down. */
+  public long objectivelyDownSince() {
+    return outage.isPresent() ? outage.get().agreedAt() : EngineTime.NEVER;
   }
 
   public boolean isObjectivelyDown() {
-    return objectivelyDownSince != EngineTime.NEVER;
+    return objectivelyDownSince() != EngineTime.NEVER;
+  }
+
+  /** Whether a protective wait has delayed the failover of the present outage. */
+  public boolean wasDelayed() {
+    return outage.isPresent() && outage.get().delayedSince() != EngineTime.NEVER;
   }
 
   /** The number of voters, including those that are down. */
@@ -313,6 +311,14 @@ public final class MonitoredMaster extends Schedulable {
   }
 
   // Changes.
+
+  public void beginOutage() {
+    outage = Optional.of(new Outage());
+  }
+
+  public void endOutage() {
+    outage = Optional.empty();
+  }
 
   /** Applies a transition that the current stage of the failover offered; returns the new stage. */
   public <T extends Failover> T advance(Transition<T> transition) {
@@ -489,10 +495,8 @@ public final class MonitoredMaster extends Schedulable {
     if (failover instanceof Failover.Active active) {
       failover = new Failover.Idle(Optional.of(active.reason()));
     }
-    objectivelyDownSince = EngineTime.NEVER;
-    heldBackSince = EngineTime.NEVER;
-    guardUnsatisfied = false;
-    writeRefusal = WriteRefusal.NONE;
+    endOutage();
+    guard = new GuardState();
     electionTimer.reset();
     reassess();
   }
@@ -536,6 +540,15 @@ public final class MonitoredMaster extends Schedulable {
         removals.all(),
         rememberedView,
         role.saved());
+  }
+
+  /** Throws if the state between two steps is impossible. */
+  public void checkInvariants() {
+    Invariants.require(
+        outage.isPresent() == isDown(), "only a master that is down has an outage", name);
+    outage.ifPresent(present -> present.checkInvariants(node()));
+    topology.checkInvariants();
+    requests.checkInvariants(name);
   }
 
   // Scheduling.

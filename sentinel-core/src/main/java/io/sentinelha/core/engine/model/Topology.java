@@ -1,7 +1,6 @@
 package io.sentinelha.core.engine.model;
 
 import io.sentinelha.core.engine.Endpoint;
-import io.sentinelha.core.engine.KeyStats;
 import io.sentinelha.core.engine.NodeData;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.Role;
@@ -14,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * The data nodes of one group, and how they relate to each other. REPLICAOF erases a node, and a
@@ -109,8 +107,7 @@ public final class Topology {
 
   /** Whether an unrelated server has taken a replica's address. */
   public boolean isUnrelated(DataNode node) {
-    return !node.isMaster()
-        && (node.affiliation == Affiliation.UNRELATED || isAddressReassigned(node));
+    return !node.isMaster() && (node.provenance().isUnrelated() || isAddressReassigned(node));
   }
 
   /** The group's node that a replica replicates from, possibly under another name. */
@@ -227,7 +224,7 @@ public final class Topology {
     return answers && isInfoCurrent && info.priority() > 0 && !isUnrelated(replica);
   }
 
-  private boolean provesLoss(DataNode replica) {
+  boolean provesLoss(DataNode replica) {
     return master.restartTracker.provesLoss(replica.address, replica.data(), master.data())
         && !mayHaveCopiedMaster(replica);
   }
@@ -259,53 +256,23 @@ public final class Topology {
         before.updatedBy(
             reply, node.address, this::canonicalAddress, master.address, master.info(), now);
     node.apply(info, reply);
+    ProvenanceRules provenance = new ProvenanceRules(this);
+    provenance.reported(node, before);
     boolean lostMaster = before.replicationUp() && !info.replicationUp() && node.followsMaster();
     if (lostMaster || (info.masterLostWrites() && !before.masterLostWrites())) {
       master.scheduleInfo(); // The master may have been demoted, or restarted with less data.
     }
     if (node == master) {
-      node.affiliation = Affiliation.MEMBER;
       node.restartTracker.masterReported(info, reply.changes(), now);
-      // The replicas that answered while the master was loading could not be compared with it.
-      // Until their next INFO, an unrelated server among them would be erased.
-      // LeftAloneTest.anUnrelatedServerIsNotErasedBeforeTheMasterHasLoadedItsData
-      if (before.data().keys().isEmpty()) {
-        replicas().forEach(this::compareWithMaster);
-      }
-      replicas().forEach(this::spareIfMasterStartedEmpty);
-    } else {
-      replicaReported(node, before);
+      provenance.masterReported(before);
+      return;
     }
-  }
-
-  private void replicaReported(DataNode node, LastInfo before) {
-    LastInfo info = node.info();
-    NodeData data = node.data();
-    compareWithMaster(node);
+    provenance.compareWithMaster(node);
     learnAlias(node, before);
-    if (info.replicationUp() && data.hasIdOf(master.data())) {
+    if (info.replicationUp() && node.data().hasIdOf(master.data())) {
       master.restartTracker.replicaSynced(node.address);
     }
-    boolean hasJustStarted = !before.runId().isEmpty() && !before.runId().equals(info.runId());
-    boolean hasLostCopy =
-        hasJustStarted && !info.isLoading() && data.stats().load() == KeyStats.Load.NOTHING;
-    // The mark lasts until the node has lost its data, or the master has all of it. A replica that
-    // kept the mark after copying an emptied master could erase the one with the real data. A
-    // shared replication ID is not enough, because the master may have loaded an old snapshot.
-    // OnlyCopyTest.aReplicaThatCopiedTheEmptiedMasterBetweenTwoPollsHoldsNoOnlyCopy
-    // OnlyCopyTest.aFormerMasterHoldsTheOnlyCopyUntilTheMasterHasAllOfIt
-    node.holdsOnlyCopy &= !hasLostCopy && !data.isEmpty() && !data.isContainedIn(master.data());
-    // The INFO that shows a sync just before the promotion may come after the failover.
-    // OnlyCopyTest.aSyncJustBeforeThePromotionLeavesNoOnlyCopy
-    node.holdsOnlyCopy &= !node.wasCopiedUnseenBy(master);
-    spareIfMasterStartedEmpty(node);
-  }
-
-  private void spareIfMasterStartedEmpty(DataNode replica) {
-    // The master restarts empty, and stays because the replica with the data cannot be promoted.
-    // That replica must not be sent to it, until another copy has become the master.
-    // LeftAloneTest.theOnlyCopyIsNoLongerSparedOnceAnotherCopyIsTheMaster
-    replica.holdsOnlyCopy |= replica.hasKeysUnlike(master) && provesLoss(replica);
+    provenance.compareData(node, before);
   }
 
   /**
@@ -329,44 +296,6 @@ public final class Topology {
     }
   }
 
-  /** Until the master has reported its data, a member would look like any other server. */
-  private void compareWithMaster(DataNode node) {
-    if (node.info().isLoading()) {
-      return;
-    }
-    // If a replica copies an unrelated server and is then promoted, the two share a replication ID.
-    // That must not make the server a member, which would be erased.
-    // LeftAloneTest.aReplicaThatCopiedAnUnrelatedServerNeitherEndsTheWaitNorMakesThatServerAMember
-    boolean isUnrelatedMaster =
-        node.affiliation == Affiliation.UNRELATED && !node.info().isReplica();
-    boolean isRelated =
-        (node.info().isReplica() && node.followsMaster())
-            || (!isUnrelatedMaster && node.data().sharesIdWith(master.data()));
-    if (isRelated || node.affiliation == Affiliation.MEMBER) {
-      node.affiliation = Affiliation.MEMBER;
-      node.ownReplicas = node.info().attached();
-    } else if (master.data().keys().isPresent()) {
-      // Other keys alone prove nothing: a replica that restarts as a master takes writes too, and
-      // must be demoted. Only a link to a server outside the group shows that it belongs elsewhere.
-      // RoutinesTest.aReplicaThatReturnsAsAMasterAndIsWrittenToIsDemoted
-      boolean isUnrelated = node.data().hasKeys() && (isUnrelatedMaster || isLinkedOutside(node));
-      node.affiliation = isUnrelated ? Affiliation.UNRELATED : Affiliation.UNKNOWN;
-    }
-  }
-
-  private boolean isLinkedOutside(DataNode node) {
-    LastInfo info = node.info();
-    if (info.isReplica() && !info.replicationUp()) {
-      return false;
-    }
-    Stream<Endpoint> linked =
-        info.isReplica() ? info.replicatesFrom().stream() : info.attached().stream();
-    // A member's own replica reconnects after the member's restart, and is no sign of another
-    // group.
-    // LeftAloneTest.aReplicaThatForgotItsMasterIsNotUnrelatedBecauseOfItsOwnReplica
-    return linked.anyMatch(at -> !has(at) && !node.ownReplicas.contains(at));
-  }
-
   /**
    * Before a group's first election, no leader has promoted a replica, not even in an attempt that
    * failed.
@@ -376,13 +305,24 @@ public final class Topology {
     // A leader promotes a replica, and everything restarts before the switch is saved. That node is
     // a master with other IDs, and yet a member.
     // LeftAloneTest.aNodeThatAFailedLeaderPromotedIsStillAMemberAfterEverythingRestarts
-    replica.hasUnknownPast = hadElection;
+    if (hadElection) {
+      replica.observe(Provenance.Evidence.DISCOVERED_AFTER_ELECTION);
+    }
     replicas.put(address, replica);
   }
 
   void removeReplica(DataNode replica) {
     drop(replica);
     replicas.remove(replica.address);
+  }
+
+  void checkInvariants() {
+    Invariants.require(!replicas.containsKey(master.address), "the master is no replica", master);
+    Invariants.require(master.releasedAt == EngineTime.NEVER, "the master is not released", master);
+    master.provenance().checkInvariants(master);
+    for (DataNode replica : replicas.values()) {
+      replica.provenance().checkInvariants(replica);
+    }
   }
 
   /** Closes every link to the data nodes. */
@@ -403,13 +343,7 @@ public final class Topology {
   void moveTo(Endpoint to) {
     DataNode former = master;
     DataNode next = replica(to).orElseGet(() -> create(to, Role.PRIMARY));
-    // An empty replica takes over at the deadline, and later the former master returns with the
-    // data. By then the successor has keys of its own, so this is the time to mark the only copies.
-    // EmptyPromotionTest.theNodesThatReturnKeepTheirData
-    nodes().stream()
-        .filter(node -> node != next)
-        .forEach(node -> node.holdsOnlyCopy = node.holdsOnlyCopyFor(next));
-    next.holdsOnlyCopy = false;
+    new ProvenanceRules(this).masterWillBe(next);
     next.releasedAt = EngineTime.NEVER;
     master = next;
     group.master = to;

@@ -39,6 +39,9 @@ public record DownDetection(EngineContext ctx, MonitoredMaster master) {
       check(peerState);
     }
     count();
+    if (!master.isDown()) {
+      master.endOutage(); // After the count, which publishes that the agreement has ended.
+    }
   }
 
   private void check(DataNode node) {
@@ -52,6 +55,7 @@ public record DownDetection(EngineContext ctx, MonitoredMaster master) {
       }
       master.events.publish(EventName.SDOWN, node);
       if (node == master.node()) {
+        master.beginOutage();
         cause.ifPresent(master.observer::down);
         ctx.throttle.masterFailed();
         onMasterDown();
@@ -61,7 +65,6 @@ public record DownDetection(EngineContext ctx, MonitoredMaster master) {
       master.reassess();
       if (node == master.node()) {
         master.electionTimer.masterIsUp();
-        master.heldBackSince = EngineTime.NEVER;
         master.observer.up();
       }
       master.events.publish(EventName.SDOWN_CLEARED, node);
@@ -208,12 +211,12 @@ public record DownDetection(EngineContext ctx, MonitoredMaster master) {
     }
     DownCount count = DownCount.of(master.isDown(), agreeing, master.settings().quorum());
     if (count.reached() && !master.isObjectivelyDown()) {
-      master.objectivelyDownSince = ctx.now;
+      master.outage().agree(ctx.now);
       master.observer.agreed(count.agreeing(), count.quorum());
       String figures = " #quorum " + count.agreeing() + "/" + count.quorum();
       master.events.publish(EventName.ODOWN, figures);
     } else if (!count.reached() && master.isObjectivelyDown()) {
-      master.objectivelyDownSince = EngineTime.NEVER;
+      master.outage().disagree();
       master.electionTimer.cancel();
       master.observer.notAgreed();
       master.events.publish(EventName.ODOWN_CLEARED);

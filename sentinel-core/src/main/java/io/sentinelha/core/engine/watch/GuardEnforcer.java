@@ -85,7 +85,7 @@ public record GuardEnforcer(EngineContext ctx, MonitoredMaster master) {
   void infoReceived() {
     DataNode node = master.node();
     Guard guard = master.settings().enforcedGuard();
-    master.writeRefusal = master.writeRefusal.updatedBy(node.info());
+    master.guard().refusal = master.guard().refusal.updatedBy(node.info());
     if (guard.isOn() && node.info().goodReplicas() < 0) {
       return;
     }
@@ -93,8 +93,8 @@ public record GuardEnforcer(EngineContext ctx, MonitoredMaster master) {
         guard.isOn()
             && !master.role.isStandby()
             && node.info().goodReplicas() < guard.minReplicas();
-    if (unsatisfied != master.guardUnsatisfied) {
-      master.guardUnsatisfied = unsatisfied;
+    if (unsatisfied != master.guard().isUnsatisfied) {
+      master.guard().isUnsatisfied = unsatisfied;
       EventName event = unsatisfied ? EventName.GUARD_UNSATISFIED : EventName.GUARD_SATISFIED;
       String figures = " good-replicas " + node.info().goodReplicas() + "/" + guard.minReplicas();
       master.events.publish(event, figures);

@@ -91,8 +91,8 @@ public record LinkWatch(EngineContext ctx, MonitoredMaster master) {
   /** A proxy reports on its link. */
   public void reported(Event.LinkReported event) {
     RoleState role = master.role;
-    role.links.keySet().retainAll(master.proxies.keySet());
-    if (master.proxies.containsKey(event.proxyId())) {
+    role.links.keySet().retainAll(master.proxies.registered.keySet());
+    if (master.proxies.registered.containsKey(event.proxyId())) {
       role.links.put(
           event.proxyId(), new StandbyView.Link(event.proxyId(), event.status(), ctx.now));
     }

@@ -102,6 +102,7 @@ public final class EngineFixture {
 
   public void feed(Event event) {
     List<Effect> out = engine.step(now, event);
+    engine.checkInvariants();
     effects.addAll(out);
     if (isAlone) {
       out.forEach(this::refuse);

@@ -79,8 +79,8 @@ final class PrincipleMutationTest {
             false),
         mutation(
             "reconciler: the only copy is forgotten",
-            "model.DataNode",
-            "(holdsOnlyCopy && !other.holdsOnlyCopy) ||",
+            "model.ProvenanceRules",
+            "(node.provenance().holdsOnlyCopy() && !other.provenance().holdsOnlyCopy()) ||",
             "",
             "LeftAloneTest.theOnlyCopyIsLeftAloneUntilOneCommandDecides",
             true),

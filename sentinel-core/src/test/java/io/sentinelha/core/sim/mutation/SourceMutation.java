@@ -308,19 +308,19 @@ record SourceMutation(
               "the deadline keeps moving",
               FailoverDelayChecker.DEADLINE,
               "failover.FailoverDelay",
-              "master.heldBackSince == EngineTime.NEVER && reason().isPresent()",
+              "!master.wasDelayed() && reason().isPresent()",
               "reason().isPresent()"),
           engine(
               "the only copy is erased",
               LossWindowChecker.RULE,
               "failover.RoleCommands",
-              "node.holdsOnlyCopyFor(target)",
+              "ProvenanceRules.holdsOnlyCopyFor(node, target)",
               "false"),
           engine(
               "an unrelated server is erased",
               LeftAloneNodes.RULE,
               "model.Topology",
-              "(node.affiliation == Affiliation.UNRELATED ||",
+              "(node.provenance().isUnrelated() ||",
               "(false ||"),
           engine(
               "priority of a lagging replica counts",

@@ -1,0 +1,29 @@
+package io.sentinelha.core.engine.model;
+
+import io.sentinelha.core.engine.Event;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The requests about a group that await their answer. They outlast a failover. */
+public final class PendingRequests {
+
+  public Optional<PendingReply> pauseReply = Optional.empty();
+
+  /** A removal waits first for the master, and then for the peers. */
+  public Optional<MemberRemoval> memberRemoval = Optional.empty();
+
+  public Optional<PendingReply> removalReply = Optional.empty();
+
+  public final List<DeferredCommand> deferredCommands = new ArrayList<>();
+
+  /** Present until the servers have shown what the change means. */
+  public Optional<Event.MonitorLineChanged> changedLine = Optional.empty();
+
+  PendingRequests() {}
+
+  void checkInvariants(String group) {
+    Invariants.require(
+        memberRemoval.isEmpty() || removalReply.isEmpty(), "a removal is in one stage", group);
+  }
+}
