@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * The role of a group. A later role is greater.
+ * The mode of a group, which the manual calls its role. A later one is greater.
  *
  * @param since the epoch of the operator's command; 0 if there was none
  */
@@ -20,16 +20,58 @@ public record GroupRole(long since, Kind kind) implements Comparable<GroupRole> 
   private static final Comparator<GroupRole> ORDER =
       Comparator.comparingLong(GroupRole::since).thenComparing(GroupRole::kind);
 
-  /** Without a new command, a role can change only to a kind that is listed after it. */
+  /**
+   * The modes, and what each means. Rules ask for one of the properties below, not for a mode.
+   * Without a new command, a mode can change only to one that is listed after it.
+   */
   public enum Kind {
-    PRIMARY,
+    PRIMARY(Writes.FROM_CLIENTS, Data.KEPT),
 
     /** A source that refuses writes, because its standby takes over. */
-    STOPPED,
+    STOPPED(Writes.STOPPED, Data.KEPT),
 
-    /** A standby before its first sync, which may replace whatever data it has. */
-    SEEDING,
-    STANDBY;
+    /** A standby before its first sync. */
+    SEEDING(Writes.FROM_SOURCE, Data.DISPOSABLE),
+    STANDBY(Writes.FROM_SOURCE, Data.KEPT);
+
+    private enum Writes {
+      FROM_CLIENTS,
+      STOPPED,
+      FROM_SOURCE
+    }
+
+    private enum Data {
+      KEPT,
+      DISPOSABLE
+    }
+
+    private final Writes writes;
+    private final Data data;
+
+    Kind(Writes writes, Data data) {
+      this.writes = writes;
+      this.data = data;
+    }
+
+    /** Whether the group's master is meant to accept its clients' writes. */
+    public boolean takesWrites() {
+      return writes == Writes.FROM_CLIENTS;
+    }
+
+    /** Whether its nodes have a guard that refuses every write. */
+    public boolean stopsWrites() {
+      return writes == Writes.STOPPED;
+    }
+
+    /** Whether its master is a head, which replicates from the link. */
+    public boolean followsSource() {
+      return writes == Writes.FROM_SOURCE;
+    }
+
+    /** Whether a sync may replace whatever data the group has. */
+    public boolean mayDiscardData() {
+      return data == Data.DISPOSABLE;
+    }
 
     public String wireName() {
       return name().toLowerCase(Locale.ROOT);
@@ -39,8 +81,9 @@ public record GroupRole(long since, Kind kind) implements Comparable<GroupRole> 
       return Arrays.stream(values()).filter(k -> k.wireName().equalsIgnoreCase(name)).findFirst();
     }
 
+    /** The released name of {@link #followsSource}. */
     public boolean isStandby() {
-      return this == SEEDING || this == STANDBY;
+      return followsSource();
     }
   }
 

@@ -30,7 +30,7 @@ public record SyncRule(
     if (best.isEmpty()) {
       return Refused.NO_SERVER;
     }
-    if (permit.role().kind() == GroupRole.Kind.SEEDING) {
+    if (permit.role().kind().mayDiscardData()) {
       return master.isPresent() ? once(best.get(), 0) : Refused.NO_MASTER;
     }
     return judge(best.get(), master);

@@ -61,7 +61,7 @@ public record StandbyView(
   /** How long ago a standby last had all of the source's data; empty if unknown. */
   public Optional<Long> lagMillis(long now) {
     return completeAt
-        .filter(any -> kind() == GroupRole.Kind.STANDBY)
+        .filter(any -> kind().followsSource() && !kind().mayDiscardData())
         .map(at -> Math.max(0, now - at));
   }
 

@@ -107,7 +107,7 @@ public record Assessor(EngineContext ctx, MonitoredMaster master) {
 
   /** While a standby's source is down, so are all replication links of the standby. */
   private long excusedMillis() {
-    return master.role.isStandby()
+    return master.mode.followsSource()
         ? Long.MAX_VALUE / 2
         : master.guard().refusal.excusedMillis(master.settings(), ctx.now);
   }

@@ -16,9 +16,9 @@ import java.util.List;
 import java.util.Optional;
 
 /** Starts an election: chooses its epoch and votes for this supervisor, which is saved first. */
-record Candidacy(EngineContext ctx, MonitoredMaster master) {
+public record Candidacy(EngineContext ctx, MonitoredMaster master) {
 
-  boolean isDue(long delay) {
+  public boolean isDue(long delay) {
     return ctx.mayLead()
         && master.electionTimer.isDue(
             ctx,

@@ -41,7 +41,7 @@ public record ChangedLine(EngineContext ctx, MonitoredMaster master) {
   /** The named node, if it has taken over from the saved master. */
   public Optional<DataNode> successor() {
     // A promotion by hand proves nothing about confirmed writes, nor about a standby's source.
-    boolean mayAdopt = !master.settings().isLossless() && !master.role.isStandby();
+    boolean mayAdopt = !master.settings().isLossless() && !master.mode.followsSource();
     return named().filter(node -> mayAdopt && isMaster(node) && hasTakenOver(node));
   }
 

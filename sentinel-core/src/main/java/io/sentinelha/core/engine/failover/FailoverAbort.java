@@ -13,7 +13,7 @@ import io.sentinelha.core.engine.model.MonitoredMaster;
 /** Ends an attempt that has failed, resumes writes, and tells the client that waits for it. */
 public record FailoverAbort(EngineContext ctx, MonitoredMaster master) {
 
-  void abort(EventName event, String why) {
+  public void abort(EventName event, String why) {
     master.events.publish(event);
 
     FailoverReason reason = master.abortFailover();
@@ -89,7 +89,7 @@ public record FailoverAbort(EngineContext ctx, MonitoredMaster master) {
     master.events.publish(EventName.SWITCHOVER_ABORT, " reason=" + TextValidator.quoted(why));
   }
 
-  boolean isUnreachable() {
+  public boolean isUnreachable() {
     return master.isDown() || !master.node().link.canSend(1);
   }
 }

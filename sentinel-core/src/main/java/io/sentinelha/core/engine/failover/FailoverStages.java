@@ -14,7 +14,7 @@ import io.sentinelha.core.engine.model.MonitoredMaster;
  * Runs the stages of this supervisor's failover until one has to wait. A stage hands over by a
  * transition of {@link Failover}, so none needs to know the others.
  */
-public record FailoverStages(EngineContext ctx, MonitoredMaster master) {
+public record FailoverStages(EngineContext ctx, MonitoredMaster master, ModeSteps mode) {
 
   public void run() {
     Failover before;
@@ -30,7 +30,7 @@ public record FailoverStages(EngineContext ctx, MonitoredMaster master) {
     } else if (master.failover() instanceof Draining draining) {
       new MasterDrain(ctx, master).run(draining);
     } else if (master.failover() instanceof Selecting selecting) {
-      new SelectionStage(ctx, master).run(selecting);
+      new SelectionStage(ctx, master).run(selecting, mode);
     } else if (master.failover() instanceof Promising promising) {
       PromiseRound.run(ctx, master, promising);
     } else if (master.failover() instanceof SendingPromotion sending) {

@@ -65,7 +65,7 @@ public record IsolatedMaster(EngineContext ctx, MonitoredMaster master) {
    */
   private boolean refusesWrites() {
     return master.guard().refusal.isActive()
-        && !master.role.isStandby()
+        && !master.mode.followsSource()
         && master.settings().enforcedGuard().isOn()
         && master.node().role.reported == Role.PRIMARY
         && (!Fencing.changesViews(master)

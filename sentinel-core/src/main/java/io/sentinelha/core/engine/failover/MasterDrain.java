@@ -33,7 +33,8 @@ public record MasterDrain(EngineContext ctx, MonitoredMaster master) {
       if (!isServing || new ProxyCoordinator(ctx, master).areDrained()) {
         master.advance(stage.toSelecting(ctx.now));
       }
-    } else if (master.role.isStandby() || (!stage.reason().mustCatchUp() && !isWorthPausing())) {
+    } else if (master.mode.followsSource()
+        || (!stage.reason().mustCatchUp() && !isWorthPausing())) {
       master.advance(stage.toSelecting(ctx.now));
     } else if (PromiseRound.mayInterruptMaster(ctx, master, stage, stage.began())
         && new ProxyCoordinator(ctx, master).areDrained()) {

@@ -9,18 +9,18 @@ import io.sentinelha.core.engine.model.MonitoredMaster;
 import java.util.Optional;
 
 /** Re-elects the current master: an election that confirms the same address in a newer epoch. */
-record MasterReelection(EngineContext ctx, MonitoredMaster master) {
+public record MasterReelection(EngineContext ctx, MonitoredMaster master) {
 
-  void start() {
+  public void start() {
     start(Optional.empty());
   }
 
-  void start(Optional<FailoverReason.RoleRequest> role) {
+  public void start(Optional<FailoverReason.ModeRequest> mode) {
     master.events.publish(EventName.AFFIRM_MASTER);
     new Candidacy(ctx, master)
         .start(
             new FailoverReason.Reelection(
-                ctx.now + Timings.UNATTENDED_SWITCH, Timings.UNATTENDED_SWITCH, role));
+                ctx.now + Timings.UNATTENDED_SWITCH, Timings.UNATTENDED_SWITCH, mode));
   }
 
   /** The attempt ends with a new configuration that names the same master. */

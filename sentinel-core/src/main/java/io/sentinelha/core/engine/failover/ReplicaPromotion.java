@@ -33,7 +33,7 @@ public record ReplicaPromotion(EngineContext ctx, MonitoredMaster master) {
     master.events.publish(EventName.FAILOVER_UNSAFE, chosen, figures);
   }
 
-  void begin(Selecting selecting, DataNode chosen) {
+  public void begin(Selecting selecting, DataNode chosen) {
     announceChoice(chosen);
     master.advance(selecting.toSendingPromotion(chosen, ctx.now));
   }
@@ -196,7 +196,7 @@ public record ReplicaPromotion(EngineContext ctx, MonitoredMaster master) {
     return awaiting.lead().isPresent()
         ? led.equals(awaiting.lead().map(lead -> lead.view().term()))
         : promoted.role.reported == Role.PRIMARY
-            && master.isInRole(promoted)
+            && master.isInMode(promoted)
             && !promoted.isInfoPending()
             && promoted.info().receivedAt() >= awaiting.since();
   }

@@ -137,8 +137,8 @@ public record RoleCommands(EngineContext ctx, MonitoredMaster master) {
    */
   void promote(DataNode chosen, boolean withoutTransaction) {
     Optional<Endpoint> link =
-        master.role.isStandby() ? master.settings().standbyLink() : Optional.empty();
-    if (master.role.isStandby() && link.isEmpty()) {
+        master.mode.followsSource() ? master.settings().standbyLink() : Optional.empty();
+    if (master.mode.followsSource() && link.isEmpty()) {
       return;
     }
     Optional<LinkRequest.Lead> lead =

@@ -17,12 +17,12 @@ record SelectionStage(EngineContext ctx, MonitoredMaster master) {
     };
   }
 
-  void run(Selecting stage) {
-    if (!new RoleAgreement(ctx, master).isReached(stage)) {
+  void run(Selecting stage, ModeSteps mode) {
+    if (!mode.isAgreed(stage)) {
       return;
     }
     if (stage.isReelection()) {
-      if (!new RoleChange(ctx, master).apply(stage)) {
+      if (!mode.alignMaster(stage)) {
         strategy().keep(stage);
       }
     } else if (stage.switchover().isPresent()) {

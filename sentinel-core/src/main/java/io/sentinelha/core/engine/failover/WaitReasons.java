@@ -19,7 +19,7 @@ record WaitReasons(EngineContext ctx, MonitoredMaster master) {
   /** Computes {@link Assessment#reasonToWait}, which does not depend on the deadline. */
   Optional<WaitReason> reason(SelectionContext selection, boolean hasLostData) {
     // A standby's head has no writes of its own, so nothing is gained by waiting for it.
-    if (!master.isDown() || master.role.isStandby()) {
+    if (!master.isDown() || master.mode.followsSource()) {
       return Optional.empty();
     }
 

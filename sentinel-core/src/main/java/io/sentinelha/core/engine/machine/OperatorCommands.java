@@ -22,13 +22,13 @@ import io.sentinelha.core.engine.failover.LeaderElection;
 import io.sentinelha.core.engine.failover.ProxyCoordinator;
 import io.sentinelha.core.engine.failover.RemovalHandler;
 import io.sentinelha.core.engine.failover.RemovalTracker;
-import io.sentinelha.core.engine.failover.RoleChange;
-import io.sentinelha.core.engine.failover.RoleRecords;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MasterRegistry;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.PeerSupervisor;
 import io.sentinelha.core.engine.model.ReleasedNodes;
+import io.sentinelha.core.engine.standby.ModeChange;
+import io.sentinelha.core.engine.standby.ModeRecords;
 import io.sentinelha.quorum.Epoch;
 import java.util.List;
 import java.util.Optional;
@@ -66,9 +66,9 @@ record OperatorCommands(EngineContext ctx, MasterRegistry registry) {
     } else if (event instanceof Event.RemovalsTold e) {
       find(e.requestId(), e.name()).ifPresent(m -> new RemovalTracker(ctx, m).merge(e));
     } else if (event instanceof Event.ChangeGroupRole e) {
-      findIdle(e.requestId(), e.name()).ifPresent(m -> new RoleChange(ctx, m).begin(e));
+      findIdle(e.requestId(), e.name()).ifPresent(m -> new ModeChange(ctx, m).begin(e));
     } else if (event instanceof Event.RoleTold e) {
-      find(e.requestId(), e.name()).ifPresent(m -> new RoleRecords(ctx, m).told(e));
+      find(e.requestId(), e.name()).ifPresent(m -> new ModeRecords(ctx, m).told(e));
     } else if (event instanceof Event.HoldProxies e) {
       findIdle(e.requestId(), e.name()).ifPresent(m -> new ProxyCoordinator(ctx, m).hold(e));
     } else if (event instanceof Event.MonitorLineChanged e) {
@@ -165,7 +165,7 @@ record OperatorCommands(EngineContext ctx, MasterRegistry registry) {
       for (int i = 0; i < command.options().size(); ) {
         PrimarySettings before = master.settings();
         SettingOptions.Applied applied = SettingOptions.apply(before, command.options(), i);
-        if (master.role.isStandby()
+        if (master.mode.followsSource()
             && (applied.settings().isLossless() || applied.settings().standbyLink().isEmpty())) {
           ctx.refuse(
               command.requestId(),

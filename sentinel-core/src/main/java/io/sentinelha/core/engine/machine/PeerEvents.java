@@ -4,13 +4,13 @@ import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.failover.GroupMemory;
-import io.sentinelha.core.engine.failover.RoleRecords;
 import io.sentinelha.core.engine.failover.VoteHandler;
 import io.sentinelha.core.engine.model.MasterRegistry;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.PeerState;
 import io.sentinelha.core.engine.model.PeerSupervisor;
 import io.sentinelha.core.engine.model.PollIntervals;
+import io.sentinelha.core.engine.standby.ModeRecords;
 
 /** Handles the events of the current connection to one peer. */
 record PeerEvents(EngineContext ctx, MasterRegistry registry, PeerSupervisor peer) {
@@ -68,7 +68,7 @@ record PeerEvents(EngineContext ctx, MasterRegistry registry, PeerSupervisor pee
     } else if (event instanceof Event.IsDownAnswered e) {
       new VoteHandler(ctx, registry).answered(master, state, e);
     } else if (event instanceof Event.RoleAnswered e) {
-      new RoleRecords(ctx, master).answered(state, e);
+      new ModeRecords(ctx, master).answered(state, e);
     } else if (event instanceof Event.IsDownFailed) {
       state.queryEnded();
     } else if (event instanceof Event.FailoversPaused e && e.accepted()) {

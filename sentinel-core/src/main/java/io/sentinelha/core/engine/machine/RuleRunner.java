@@ -17,7 +17,6 @@ import io.sentinelha.core.engine.failover.RedisFences;
 import io.sentinelha.core.engine.failover.RemovalHandler;
 import io.sentinelha.core.engine.failover.RemovalTracker;
 import io.sentinelha.core.engine.failover.ReplicatedWrites;
-import io.sentinelha.core.engine.failover.RoleChange;
 import io.sentinelha.core.engine.failover.RoleReconciler;
 import io.sentinelha.core.engine.failover.Switchover;
 import io.sentinelha.core.engine.failover.SwitchoverRecovery;
@@ -26,6 +25,7 @@ import io.sentinelha.core.engine.model.MasterRegistry;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.PeerSupervisor;
 import io.sentinelha.core.engine.model.ReleasedNodes;
+import io.sentinelha.core.engine.standby.ModeChange;
 import io.sentinelha.core.engine.watch.DownDetection;
 import io.sentinelha.core.engine.watch.GuardEnforcer;
 import io.sentinelha.core.engine.watch.Heartbeats;
@@ -62,10 +62,10 @@ record RuleRunner(EngineContext ctx, MasterRegistry registry) {
       new LosslessMaintenance(ctx, master).run();
       new RedisFences(ctx, master).run();
       new Failback(ctx, master).run();
-      new RoleChange(ctx, master).run();
+      new ModeChange(ctx, master).run();
       new ElectionTrigger(ctx, master).run();
       new LeaderElection(ctx, master).run();
-      new FailoverStages(ctx, master).run();
+      new FailoverStages(ctx, master, new ModeChange(ctx, master)).run();
       new Switchover(ctx, master).run();
 
       new SwitchoverRecovery(ctx, master).run();

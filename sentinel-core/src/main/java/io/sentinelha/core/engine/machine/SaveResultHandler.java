@@ -60,7 +60,7 @@ record SaveResultHandler(EngineContext ctx, MasterRegistry registry) {
 
   /** Waking every failover for the saves of all others would make the work quadratic. */
   private static boolean mayAwaitSave(MonitoredMaster master, long savedBefore) {
-    if (master.role.version > savedBefore) {
+    if (master.mode.version > savedBefore) {
       return true; // The proxies get only a saved role.
     }
     if (master.failover() instanceof Failover.Electing electing) {

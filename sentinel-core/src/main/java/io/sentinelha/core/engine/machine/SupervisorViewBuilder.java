@@ -18,11 +18,11 @@ import io.sentinelha.core.engine.failover.ReplicaSelection;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.MasterRegistry;
+import io.sentinelha.core.engine.model.ModeState;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.NodeSnapshot;
 import io.sentinelha.core.engine.model.NodeTask.Reconfiguration;
 import io.sentinelha.core.engine.model.PeerState;
-import io.sentinelha.core.engine.model.RoleState;
 import io.sentinelha.core.engine.model.SelectionContext;
 import io.sentinelha.core.engine.model.ZoneLookup;
 import io.sentinelha.quorum.standby.RoleRecord;
@@ -94,12 +94,12 @@ record SupervisorViewBuilder(EngineContext ctx, MasterRegistry registry) {
   }
 
   private StandbyView standby(MonitoredMaster master) {
-    RoleState role = master.role;
+    ModeState role = master.mode;
     RoleRecord saved =
         ctx.durability.savedMaster(master.name).map(p -> p.role().record()).orElse(RoleRecord.NONE);
     return new StandbyView(
         saved,
-        master.roleVersion(saved),
+        master.modeVersion(saved),
         role.received,
         master.current().feed,
         role.links.values().stream()

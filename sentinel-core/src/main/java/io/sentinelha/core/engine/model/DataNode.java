@@ -275,6 +275,11 @@ public final class DataNode {
     return info.isFailingOver() && !isMaster();
   }
 
+  /** Whether it reports the master role, or is a standby's head, which replicates from the link. */
+  public boolean countsAsMaster() {
+    return role.reported == Role.PRIMARY;
+  }
+
   /** Whether the node reports the replica role and names the group's master. */
   public boolean isReplicaOfMaster() {
     return role.reported == Role.REPLICA && followsMaster();

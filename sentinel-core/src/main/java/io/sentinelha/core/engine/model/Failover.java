@@ -111,7 +111,7 @@ public sealed interface Failover permits Failover.Active, Failover.Idle {
     }
 
     default boolean changesRole() {
-      return reason() instanceof FailoverReason.Reelection again && again.role().isPresent();
+      return reason() instanceof FailoverReason.Reelection again && again.mode().isPresent();
     }
 
     default boolean isReelection() {

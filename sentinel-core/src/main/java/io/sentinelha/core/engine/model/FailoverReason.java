@@ -69,12 +69,12 @@ public sealed interface FailoverReason
   }
 
   /** The master is to be confirmed in a newer epoch, which supersedes an unfinished failover. */
-  record Reelection(long until, long millis, Optional<RoleRequest> role) implements Planned {}
+  record Reelection(long until, long millis, Optional<ModeRequest> mode) implements Planned {}
 
   /**
-   * An operator changes the group's role.
+   * An operator changes the group's mode.
    *
    * @param version the change is dropped unless the group still has this one
    */
-  record RoleRequest(GroupRole.Kind kind, long version) {}
+  record ModeRequest(GroupRole.Kind kind, long version) {}
 }

@@ -16,7 +16,6 @@ import io.sentinelha.core.engine.context.TimerQueue.Schedulable;
 import io.sentinelha.quorum.Ballot;
 import io.sentinelha.quorum.Epoch;
 import io.sentinelha.quorum.Votes;
-import io.sentinelha.quorum.standby.GroupRole;
 import io.sentinelha.quorum.standby.RoleRecord;
 import io.sentinelha.quorum.view.Report;
 import io.sentinelha.quorum.view.View;
@@ -82,7 +81,7 @@ public final class MonitoredMaster extends Schedulable {
   public long resumedAt = EngineTime.NEVER;
 
   public final GroupProxies proxies = new GroupProxies();
-  public final RoleState role;
+  public final ModeState mode;
   public final RemovalLog removals;
 
   /** Its lossless group's replica sets, as the servers or the peers last reported them. */
@@ -126,7 +125,7 @@ public final class MonitoredMaster extends Schedulable {
     this.name = from.name();
     this.removals = new RemovalLog(from.removals());
     this.rememberedView = from.view();
-    this.role = new RoleState(from.role());
+    this.mode = new ModeState(from.role());
     this.group = new GroupHandle(id, from);
     this.configEpoch = from.configEpoch();
     this.votes = Votes.afterRestart(from.leaderEpoch());
@@ -442,16 +441,16 @@ public final class MonitoredMaster extends Schedulable {
         || node().info().report().flatMap(Report::view).isPresent();
   }
 
-  /** Whether a leader must ask a majority for the group's role before it changes a node. */
+  /** Whether a leader must ask a majority for the group's mode before it changes a node. */
   public boolean mayBeStandby() {
     return group.settings.standbyLink().isPresent()
-        || role.record.chosen().kind() != GroupRole.Kind.PRIMARY
-        || !role.record.isSettled();
+        || !mode.takesWrites()
+        || !mode.record.isSettled();
   }
 
   /** Whether a node that counts as a master replicates from the link exactly if it should. */
-  public boolean isInRole(DataNode node) {
-    return node.feed.isPresent() == role.isStandby();
+  public boolean isInMode(DataNode node) {
+    return node.feed.isPresent() == mode.followsSource();
   }
 
   /**
@@ -459,16 +458,16 @@ public final class MonitoredMaster extends Schedulable {
    */
   public Guard guardFor(DataNode node) {
     Guard enforced = group.settings.enforcedGuard();
-    return role.isStopped()
+    return mode.stopsWrites()
         ? (enforced.isOn() ? enforced : node.guardPoll.found).stopped()
         : enforced;
   }
 
   /**
-   * Grows with every change of the role or the master, so that a late command changes nothing. It
+   * Grows with every change of the mode or the master, so that a late command changes nothing. It
    * is a sum, because a supervisor can learn the epoch of a change before its record.
    */
-  public long roleVersion(RoleRecord record) {
+  public long modeVersion(RoleRecord record) {
     return configEpoch.value() + record.proposed().since();
   }
 
@@ -539,7 +538,7 @@ public final class MonitoredMaster extends Schedulable {
         pause.durable(),
         removals.all(),
         rememberedView,
-        role.saved());
+        mode.saved());
   }
 
   /** Throws if the state between two steps is impossible. */

@@ -41,7 +41,7 @@ public final class PeerState {
   public final HelloSchedule hello = new HelloSchedule();
   public final PeerDelivery pause = new PeerDelivery();
   public final PeerDelivery removals = new PeerDelivery();
-  public final RoleExchange role = new RoleExchange();
+  public final ModeExchange mode = new ModeExchange();
 
   PeerState(PeerSupervisor peer, long discoveredAt) {
     this.peer = peer;
@@ -147,7 +147,7 @@ public final class PeerState {
     hello.connectionRenewed();
     pause.connectionRenewed();
     removals.connectionRenewed();
-    role.connectionRenewed();
+    mode.connectionRenewed();
   }
 
   /** Discards the answers about the former master. */

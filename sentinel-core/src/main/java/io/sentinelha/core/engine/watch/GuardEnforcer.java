@@ -20,7 +20,7 @@ public record GuardEnforcer(EngineContext ctx, MonitoredMaster master) {
 
   public void run() {
     for (DataNode node :
-        master.settings().isLossless() || master.role.wasGiven()
+        master.settings().isLossless() || master.mode.wasGiven()
             ? master.nodes()
             : List.of(master.node())) {
       long readAt = node.guardPoll.readAt;
@@ -40,7 +40,7 @@ public record GuardEnforcer(EngineContext ctx, MonitoredMaster master) {
   /** Once a group has been given a role, any of its nodes may have to stop or resume writes. */
   private boolean applies(DataNode node) {
     return master.isIdle()
-        && (isGuarded(node) || (master.role.wasGiven() && !master.topology.isUnrelated(node)));
+        && (isGuarded(node) || (master.mode.wasGiven() && !master.topology.isUnrelated(node)));
   }
 
   /** A bundled replica confirms writes of a lossless group only if it has sync-replicas itself. */
@@ -57,9 +57,9 @@ public record GuardEnforcer(EngineContext ctx, MonitoredMaster master) {
   public void read(DataNode node, Guard found) {
     node.guardPoll.found = found;
     Guard usual = isGuarded(node) ? master.settings().enforcedGuard() : found.resumed();
-    Guard wanted = master.role.isStopped() ? usual.stopped() : usual;
+    Guard wanted = master.mode.stopsWrites() ? usual.stopped() : usual;
     // A supervisor that has lost its state must not let a stopped source write again.
-    boolean mayBeStopped = found.isStopped() && !master.role.wasGiven();
+    boolean mayBeStopped = found.isStopped() && !master.mode.wasGiven();
     if (!applies(node) || wanted.isMetBy(found) || mayBeStopped || ctx.tilt.isActive()) {
       return;
     }
@@ -91,7 +91,7 @@ public record GuardEnforcer(EngineContext ctx, MonitoredMaster master) {
     }
     boolean unsatisfied =
         guard.isOn()
-            && !master.role.isStandby()
+            && !master.mode.followsSource()
             && node.info().goodReplicas() < guard.minReplicas();
     if (unsatisfied != master.guard().isUnsatisfied) {
       master.guard().isUnsatisfied = unsatisfied;

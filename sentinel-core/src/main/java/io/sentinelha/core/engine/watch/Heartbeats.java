@@ -135,7 +135,7 @@ public record Heartbeats(EngineContext ctx, NodeIndex nodes) {
       }
       boolean urgent =
           master.settings().enforcedGuard().isOn()
-              || master.role.isStandby()
+              || master.mode.followsSource()
               || node.role.reported == Role.REPLICA
               || node.info().isLoading()
               || node.link.view().isRefusing(ctx.now);

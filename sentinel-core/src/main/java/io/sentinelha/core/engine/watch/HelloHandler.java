@@ -249,7 +249,7 @@ public record HelloHandler(EngineContext ctx, MasterRegistry registry) {
         master.activeFailover().filter(own -> config.isAfter(own.epoch())).isPresent();
     if (!outdated) {
       boolean endsAttempt =
-          (Fencing.changesViews(master) || master.mayBeStandby() || master.role.wasGiven())
+          (Fencing.changesViews(master) || master.mayBeStandby() || master.mode.wasGiven())
               && !master.votes.epoch().isAfter(config);
       if (master.isIdle() && endsAttempt) {
         master.observer.kept();

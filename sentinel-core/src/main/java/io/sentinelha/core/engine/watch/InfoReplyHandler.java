@@ -13,6 +13,7 @@ import io.sentinelha.core.engine.failover.RemovalTracker;
 import io.sentinelha.core.engine.failover.ServerViews;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MonitoredMaster;
+import io.sentinelha.core.engine.standby.LinkWatch;
 import io.sentinelha.quorum.view.Member;
 import java.util.Map;
 import java.util.Optional;

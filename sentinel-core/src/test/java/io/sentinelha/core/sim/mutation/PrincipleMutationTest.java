@@ -165,13 +165,13 @@ final class PrincipleMutationTest {
             "supervisorsWithAStateFromBeforeTheSwitchoverEraseNothing"),
         mutation(
             "standby: a lost link stays unknown",
-            "watch.LinkWatch",
+            "standby.LinkWatch",
             "info.primary().ifPresent(this::recognizeLink);",
             "",
             "StandbyScenarioTest.supervisorsThatHaveLostTheLinkWithTheirStateLearnItFromAProxy"),
         mutation(
             "standby: a replica is compared with an older INFO of the head",
-            "failover.RoleChange",
+            "standby.ModeChange",
             "master.node().infoRequestedAt() < ahead.get().info().receivedAt()",
             "false",
             "StandbyScenarioTest.aRepeatedPromotionLeavesThePromotedHeadInPlace"),
@@ -190,8 +190,8 @@ final class PrincipleMutationTest {
         mutation(
             "standby: a stopped source resumes in a failover",
             "model.MonitoredMaster",
-            "return role.isStopped() ?",
-            "return role.version < 0 ?",
+            "return mode.stopsWrites() ?",
+            "return mode.version < 0 ?",
             "StandbyScenarioTest.aStoppedSourceStaysStoppedInAFailover"));
   }
 

@@ -76,7 +76,7 @@ final class StandbyMutations {
           engine(
               "a leader acts before a majority has the role",
               NOT_PROMOTED,
-              "failover.RoleAgreement",
+              "standby.ModeAgreement",
               "answer -> answer.record().ballot() == epoch",
               "answer -> true"),
           engine(

@@ -1,4 +1,4 @@
-package io.sentinelha.core.engine.watch;
+package io.sentinelha.core.engine.standby;
 
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
@@ -9,10 +9,9 @@ import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.StandbyView;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
-import io.sentinelha.core.engine.failover.RoleRecords;
 import io.sentinelha.core.engine.model.DataNode;
+import io.sentinelha.core.engine.model.ModeState;
 import io.sentinelha.core.engine.model.MonitoredMaster;
-import io.sentinelha.core.engine.model.RoleState;
 import io.sentinelha.quorum.standby.GroupRole;
 import io.sentinelha.quorum.standby.ReceivedLog;
 import io.sentinelha.quorum.standby.ReplicationState;
@@ -25,7 +24,7 @@ public record LinkWatch(EngineContext ctx, MonitoredMaster master) {
    * The INFO as the other rules get it. A node that replicates from the link counts as a master,
    * whatever the state of that link: it is where the group's data comes from.
    */
-  NodeInfo translate(DataNode node, NodeInfo info) {
+  public NodeInfo translate(DataNode node, NodeInfo info) {
     if (info.role().equals(Optional.of(Role.REPLICA))) {
       info.primary().ifPresent(this::recognizeLink);
     }
@@ -51,8 +50,8 @@ public record LinkWatch(EngineContext ctx, MonitoredMaster master) {
    */
   private void recognizeLink(Endpoint upstream) {
     if (master.settings().standbyLink().isEmpty()
-        && !master.role.wasGiven()
-        && master.role.links.values().stream()
+        && !master.mode.wasGiven()
+        && master.mode.links.values().stream()
             .anyMatch(link -> link.status().ports().contains(Integer.toString(upstream.port())))
         && master.nodes().stream().noneMatch(own -> own.address.port() == upstream.port())) {
       master.configure(master.settings().withStandbyLink(Optional.of(upstream)));
@@ -62,43 +61,43 @@ public record LinkWatch(EngineContext ctx, MonitoredMaster master) {
   }
 
   private void headReported(NodeInfo info, boolean isLinked) {
-    RoleState role = master.role;
-    RoleRecords records = new RoleRecords(ctx, master);
+    ModeState mode = master.mode;
+    ModeRecords records = new ModeRecords(ctx, master);
     long requestedAt = master.node().infoRequestedAt();
-    records.learn(role.record.choose(GroupRole.ASSUMED_STANDBY));
+    records.learn(mode.record.choose(GroupRole.ASSUMED_STANDBY));
     // Without the time of its request, the reply cannot be dated.
-    if (!role.isStandby()
+    if (!mode.followsSource()
         || info.isLoading()
         || info.history().isEmpty()
         || requestedAt == EngineTime.NEVER) {
       return;
     }
     History own = info.history().get();
-    ReceivedLog before = role.received;
-    role.received =
+    ReceivedLog before = mode.received;
+    mode.received =
         before.with(
             new ReplicationState(own.id(), own.offset(), own.previousId(), own.forkedAt() - 1),
             isLinked,
             requestedAt);
-    if (!role.received.hasIdsOf(before)) {
+    if (!mode.received.hasIdsOf(before)) {
       master.scheduleSave();
     }
     if (isLinked) {
-      records.learn(role.record.choose(role.record.chosen().seeded()));
+      records.learn(mode.record.choose(mode.record.chosen().seeded()));
     }
   }
 
   /** A proxy reports on its link. */
   public void reported(Event.LinkReported event) {
-    RoleState role = master.role;
-    role.links.keySet().retainAll(master.proxies.registered.keySet());
+    ModeState mode = master.mode;
+    mode.links.keySet().retainAll(master.proxies.registered.keySet());
     if (master.proxies.registered.containsKey(event.proxyId())) {
-      role.links.put(
+      mode.links.put(
           event.proxyId(), new StandbyView.Link(event.proxyId(), event.status(), ctx.now));
     }
     if (event.status().lagMillis() >= 0) {
       long at = ctx.now - event.status().lagMillis();
-      role.completeAt = Optional.of(Math.max(at, role.completeAt.orElse(at)));
+      mode.completeAt = Optional.of(Math.max(at, mode.completeAt.orElse(at)));
     }
     master.viewChanged();
   }

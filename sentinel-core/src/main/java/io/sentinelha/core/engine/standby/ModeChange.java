@@ -1,25 +1,30 @@
-package io.sentinelha.core.engine.failover;
+package io.sentinelha.core.engine.standby;
 
 import io.sentinelha.core.engine.DataOrder;
 import io.sentinelha.core.engine.EngineReply;
 import io.sentinelha.core.engine.Event;
-import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.engine.context.EngineContext;
+import io.sentinelha.core.engine.failover.Candidacy;
+import io.sentinelha.core.engine.failover.FailoverAbort;
+import io.sentinelha.core.engine.failover.Fencing;
+import io.sentinelha.core.engine.failover.MasterReelection;
+import io.sentinelha.core.engine.failover.ModeSteps;
+import io.sentinelha.core.engine.failover.ReplicaPromotion;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover.Selecting;
-import io.sentinelha.core.engine.model.FailoverReason.RoleRequest;
+import io.sentinelha.core.engine.model.FailoverReason.ModeRequest;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.quorum.standby.RoleRecord;
 import java.util.Comparator;
 import java.util.Optional;
 
 /**
- * Changes a group's role, and brings its master in line with it. Both take a re-election, so any
+ * Changes a group's mode, and brings its master in line with it. Both take a re-election, so any
  * supervisor can finish what a failed leader began.
  */
-public record RoleChange(EngineContext ctx, MonitoredMaster master) {
+public record ModeChange(EngineContext ctx, MonitoredMaster master) implements ModeSteps {
 
   /** Starts an operator's change. No failover may be in progress. */
   public void begin(Event.ChangeGroupRole command) {
@@ -29,19 +34,19 @@ public record RoleChange(EngineContext ctx, MonitoredMaster master) {
       return;
     }
     new MasterReelection(ctx, master)
-        .start(Optional.of(new RoleRequest(command.kind(), command.version())));
+        .start(Optional.of(new ModeRequest(command.kind(), command.version())));
     ctx.answer(command.requestId(), EngineReply.OK);
     master.scheduleEvaluation();
   }
 
   private Optional<String> refusal(Event.ChangeGroupRole command) {
-    if (command.kind().isStandby() && master.settings().standbyLink().isEmpty()) {
+    if (command.kind().followsSource() && master.settings().standbyLink().isEmpty()) {
       return Optional.of("ERR A standby needs the setting standby-link");
     }
-    if (command.kind().isStandby() && Fencing.of(master) != Fencing.NONE) {
+    if (command.kind().followsSource() && Fencing.of(master) != Fencing.NONE) {
       return Optional.of("ERR A lossless group cannot be a standby: lower write-safety first");
     }
-    if (command.version() != master.roleVersion(master.role.record)) {
+    if (command.version() != master.modeVersion(master.mode.record)) {
       return Optional.of("CHANGED The group has changed since its role was read");
     }
     if (ctx.tilt.isActive()) {
@@ -54,21 +59,21 @@ public record RoleChange(EngineContext ctx, MonitoredMaster master) {
 
   /** Spreads the record, and starts a re-election if a change is unfinished. */
   public void run() {
-    if (!master.mayBeStandby() && master.role.record.equals(RoleRecord.NONE)) {
+    if (!master.mayBeStandby() && master.mode.record.equals(RoleRecord.NONE)) {
       return;
     }
-    new RoleRecords(ctx, master).exchange(ctx.tuning.of(TunablePeriod.INFO_PERIOD));
+    new ModeRecords(ctx, master).exchange(ctx.tuning.of(TunablePeriod.INFO_PERIOD));
     DataNode head = master.node();
     if (!master.isIdle() || master.isDown()) {
       return;
     }
     // During a pause, an operator may have changed the master by hand.
-    if (master.role.record.isSettled() && (!isOutOfLine() || master.pause.isActive(ctx.now))) {
+    if (master.mode.record.isSettled() && (!isOutOfLine() || master.pause.isActive(ctx.now))) {
       master.electionTimer.cancel();
       return;
     }
-    // Until then, the leader that has changed the role or the master may still be at work.
-    long settled = Math.max(master.role.changedAt, master.movedAt) + Timings.ROLE_SEEN;
+    // Until then, the leader that has changed the mode or the master may still be at work.
+    long settled = Math.max(master.mode.changedAt, master.movedAt) + Timings.ROLE_SEEN;
     if (!ctx.isDue(settled)) {
       return;
     }
@@ -81,18 +86,24 @@ public record RoleChange(EngineContext ctx, MonitoredMaster master) {
 
   private boolean isOutOfLine() {
     DataNode head = master.node();
-    return head.role.reported == Role.PRIMARY
+    return head.countsAsMaster()
         && !head.info().isLoading()
-        && !master.isInRole(head)
+        && !master.isInMode(head)
         && master.settings().standbyLink().isPresent();
   }
 
-  /** The leader's action in a re-election; false if the master is in line with the role. */
-  boolean apply(Selecting stage) {
+  @Override
+  public boolean isAgreed(Selecting stage) {
+    return new ModeAgreement(ctx, master).isReached(stage);
+  }
+
+  @Override
+  public boolean alignMaster(Selecting stage) {
     if (!isOutOfLine()) {
       return false;
     }
-    Optional<DataNode> ahead = master.role.isStandby() ? Optional.empty() : replicaWithMoreData();
+    Optional<DataNode> ahead =
+        master.mode.followsSource() ? Optional.empty() : replicaWithMoreData();
     if (ahead.isEmpty()) {
       master.advance(stage.toSendingPromotion(master.node(), ctx.now));
     } else if (master.node().infoRequestedAt() < ahead.get().info().receivedAt()) {

@@ -6,8 +6,8 @@ import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.quorum.standby.RoleRecord;
 import java.util.Optional;
 
-/** The exchange of role records with one peer: one request at a time, and its last answer. */
-public final class RoleExchange {
+/** The exchange of mode records with one peer: one request at a time, and its last answer. */
+public final class ModeExchange {
 
   private Optional<RoleAnswer> answer = Optional.empty();
   private boolean isRefused;

@@ -3,25 +3,24 @@ package io.sentinelha.core.engine.model;
 import io.sentinelha.core.engine.SavedRole;
 import io.sentinelha.core.engine.StandbyView;
 import io.sentinelha.core.engine.context.EngineTime;
-import io.sentinelha.quorum.standby.GroupRole;
 import io.sentinelha.quorum.standby.ReceivedLog;
 import io.sentinelha.quorum.standby.RoleRecord;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** A group's role, and what the group has received as a standby. */
-public final class RoleState {
+/** A group's mode, and what the group has received as a standby. */
+public final class ModeState {
 
   public RoleRecord record;
 
   /** The durable version that contains {@link #record}. */
   public long version;
 
-  /** When this supervisor last learned anything new about the role. */
+  /** When this supervisor last learned anything new about the mode. */
   public long changedAt = EngineTime.NEVER;
 
-  /** The last epoch in which this supervisor, as the leader, has had the role confirmed. */
+  /** The last epoch in which this supervisor, as the leader, has had the mode confirmed. */
   public long agreedIn;
 
   public ReceivedLog received;
@@ -32,20 +31,24 @@ public final class RoleState {
   /** See {@link StandbyView#completeAt}. */
   public Optional<Long> completeAt = Optional.empty();
 
-  RoleState(SavedRole saved) {
+  ModeState(SavedRole saved) {
     this.record = saved.record();
     this.received = ReceivedLog.restored(saved.histories());
   }
 
-  public boolean isStandby() {
-    return record.chosen().isStandby();
+  public boolean takesWrites() {
+    return record.chosen().kind().takesWrites();
   }
 
-  public boolean isStopped() {
-    return record.chosen().kind() == GroupRole.Kind.STOPPED;
+  public boolean stopsWrites() {
+    return record.chosen().kind().stopsWrites();
   }
 
-  /** Whether an operator has ever given the group a role. */
+  public boolean followsSource() {
+    return record.chosen().kind().followsSource();
+  }
+
+  /** Whether an operator has ever given the group a mode. */
   public boolean wasGiven() {
     return record.chosen().since() > 0;
   }

@@ -1,13 +1,14 @@
-package io.sentinelha.core.engine.failover;
+package io.sentinelha.core.engine.standby;
 
 import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.RoleAnswer;
 import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.engine.context.EngineContext;
+import io.sentinelha.core.engine.failover.FailoverAbort;
 import io.sentinelha.core.engine.model.Failover.Selecting;
+import io.sentinelha.core.engine.model.FailoverReason.ModeRequest;
 import io.sentinelha.core.engine.model.FailoverReason.Reelection;
-import io.sentinelha.core.engine.model.FailoverReason.RoleRequest;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.PeerState;
 import io.sentinelha.quorum.standby.GroupRole;
@@ -16,33 +17,33 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * The leader's step before it changes any node of a group that may be a standby: it reads the role
- * from its voters, and has a majority save it. It does so even if the role stays the same, which
+ * The leader's step before it changes any node of a group that may be a standby: it reads the mode
+ * from its voters, and has a majority save it. It does so even if the mode stays the same, which
  * supersedes a change that an earlier leader could save only on a minority.
  */
-record RoleAgreement(EngineContext ctx, MonitoredMaster master) {
+record ModeAgreement(EngineContext ctx, MonitoredMaster master) {
 
   /** Whether the leader may go on. If not, the attempt waits or has been aborted. */
   boolean isReached(Selecting stage) {
     long epoch = stage.epoch().value();
-    Optional<RoleRequest> request =
-        stage.reason() instanceof Reelection r ? r.role() : Optional.empty();
-    if (master.role.agreedIn == epoch || (request.isEmpty() && !master.mayBeStandby())) {
+    Optional<ModeRequest> request =
+        stage.reason() instanceof Reelection r ? r.mode() : Optional.empty();
+    if (master.mode.agreedIn == epoch || (request.isEmpty() && !master.mayBeStandby())) {
       return true;
     }
-    RoleRecords records = new RoleRecords(ctx, master);
+    ModeRecords records = new ModeRecords(ctx, master);
     if (record().ballot() < epoch && hasMajority(epoch, answer -> true, true)) {
-      if (request.filter(r -> r.version() != master.roleVersion(record())).isPresent()) {
+      if (request.filter(r -> r.version() != master.modeVersion(record())).isPresent()) {
         return abort("the group has changed since the command read its role");
       }
-      GroupRole role = request.map(r -> new GroupRole(epoch, r.kind())).orElse(record().proposed());
-      records.learn(record().propose(epoch, role));
+      GroupRole mode = request.map(r -> new GroupRole(epoch, r.kind())).orElse(record().proposed());
+      records.learn(record().propose(epoch, mode));
     }
     if (record().ballot() == epoch
-        && ctx.durability.isSaved(master.role.version)
+        && ctx.durability.isSaved(master.mode.version)
         && hasMajority(epoch, answer -> answer.record().ballot() == epoch, record().isSettled())) {
       records.learn(record().choose(record().proposed()));
-      master.role.agreedIn = epoch;
+      master.mode.agreedIn = epoch;
       return true;
     }
     if (record().ballot() > epoch
@@ -54,7 +55,7 @@ record RoleAgreement(EngineContext ctx, MonitoredMaster master) {
   }
 
   private RoleRecord record() {
-    return master.role.record;
+    return master.mode.record;
   }
 
   /**
@@ -67,10 +68,10 @@ record RoleAgreement(EngineContext ctx, MonitoredMaster master) {
     return master.hasMajority(
         peer ->
             isVoter(peer, epoch)
-                && peer.role
+                && peer.mode
                     .answer()
                     .map(answer -> answer.votedIn() == epoch && test.test(answer))
-                    .orElse(countsRefusals && peer.role.isRefused()));
+                    .orElse(countsRefusals && peer.mode.isRefused()));
   }
 
   private boolean isVoter(PeerState peer, long epoch) {

@@ -1,4 +1,4 @@
-package io.sentinelha.core.engine.failover;
+package io.sentinelha.core.engine.standby;
 
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.EngineReply;
@@ -8,9 +8,9 @@ import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.RoleAnswer;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.model.DataNode;
+import io.sentinelha.core.engine.model.ModeState;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.PeerState;
-import io.sentinelha.core.engine.model.RoleState;
 import io.sentinelha.quorum.Epoch;
 import io.sentinelha.quorum.standby.GroupRole;
 import io.sentinelha.quorum.standby.ReceivedLog;
@@ -18,27 +18,27 @@ import io.sentinelha.quorum.standby.RoleRecord;
 import java.util.List;
 
 /** Keeps this supervisor's {@link RoleRecord}, and exchanges it with the peers. */
-public record RoleRecords(EngineContext ctx, MonitoredMaster master) {
+public record ModeRecords(EngineContext ctx, MonitoredMaster master) {
 
   /** Merges a record into this supervisor's, and saves the result. */
   public void learn(RoleRecord other) {
-    RoleState role = master.role;
-    RoleRecord before = role.record;
+    ModeState mode = master.mode;
+    RoleRecord before = mode.record;
     RoleRecord after = before.merge(other);
     long epoch = Math.max(after.ballot(), after.proposed().since());
     if (after.equals(before) || !ctx.currentEpoch.believes(epoch)) {
       return;
     }
-    role.record = after;
-    role.changedAt = ctx.now;
+    mode.record = after;
+    mode.changedAt = ctx.now;
     if (after.chosen().since() != before.chosen().since()) {
-      role.received = ReceivedLog.EMPTY; // The new command may name another source.
+      mode.received = ReceivedLog.EMPTY; // The new command may name another source.
     }
-    role.version = master.scheduleSave();
+    mode.version = master.scheduleSave();
     // The next election must have a higher ballot, also after most supervisors lost their state.
     master.contestedEpoch = master.contestedEpoch.max(new Epoch(epoch));
     if (epoch > ctx.currentEpoch.value()) {
-      ctx.durability.whenSaved(role.version, List.of(master.adopt(new Epoch(epoch))));
+      ctx.durability.whenSaved(mode.version, List.of(master.adopt(new Epoch(epoch))));
     }
     if (after.chosen().kind() != before.chosen().kind()) {
       announce(after.chosen());
@@ -52,7 +52,7 @@ public record RoleRecords(EngineContext ctx, MonitoredMaster master) {
   private void announce(GroupRole chosen) {
     String details = " " + chosen.kind().wireName() + " epoch " + chosen.since();
     ctx.durability.whenSaved(
-        master.role.version,
+        master.mode.version,
         List.of(new Effect.Announce(master.events.notice(EventName.GROUP_ROLE, details))));
   }
 
@@ -61,9 +61,9 @@ public record RoleRecords(EngineContext ctx, MonitoredMaster master) {
    */
   public void told(Event.RoleTold event) {
     learn(event.record());
-    RoleAnswer answer = new RoleAnswer(master.role.record, master.votes.epoch().value());
+    RoleAnswer answer = new RoleAnswer(master.mode.record, master.votes.epoch().value());
     EngineReply reply = new EngineReply.OkWithMessage(answer.toString());
-    long version = Math.max(master.role.version, master.votedVersion);
+    long version = Math.max(master.mode.version, master.votedVersion);
     if (ctx.durability.isSaved(version)) {
       ctx.answer(event.requestId(), reply);
     } else {
@@ -75,7 +75,7 @@ public record RoleRecords(EngineContext ctx, MonitoredMaster master) {
   }
 
   public void answered(PeerState peerState, Event.RoleAnswered event) {
-    peerState.role.answered(event.answer(), event.isRefused());
+    peerState.mode.answered(event.answer(), event.isRefused());
     event.answer().map(RoleAnswer::record).ifPresent(this::learn);
     master.scheduleEvaluation();
   }
@@ -83,9 +83,9 @@ public record RoleRecords(EngineContext ctx, MonitoredMaster master) {
   /** Sends the record to the peers whenever it changes, and otherwise once per period. */
   void exchange(long period) {
     for (PeerState peerState : master.peerStates()) {
-      if (peerState.role.begin(ctx, peerState.peer, master.role.record, period)) {
+      if (peerState.mode.begin(ctx, peerState.peer, master.mode.record, period)) {
         peerState.peer.link.send(
-            new LinkRequest.TellRole(master.id, master.name, master.role.record),
+            new LinkRequest.TellRole(master.id, master.name, master.mode.record),
             master.settings().renamedCommands());
       }
     }
