@@ -33,7 +33,7 @@ public record SyncRule(
     if (permit.role().kind().mayDiscardData()) {
       return master.isPresent() ? once(best.get(), 0) : Refused.NO_MASTER;
     }
-    return judge(best.get(), master);
+    return standbyData().map(data -> judge(best.get(), master, data)).orElse(Refused.UNKNOWN);
   }
 
   /**
@@ -64,53 +64,49 @@ public record SyncRule(
         .filter(s -> id.isEmpty() || id.get().equals(s.state().id()));
   }
 
-  private SyncVerdict judge(SourceServer server, Optional<SourceServer> master) {
-    StandbyData seen = permit.dataFor(head);
-    if (seen.latest().isEmpty() && head.isEmpty()) {
-      return Refused.UNKNOWN;
-    }
-    StandbyData data =
-        seen.latest().isPresent()
-            ? seen
-            : new StandbyData(List.of(head.orElseThrow()), 0, OptionalLong.empty());
+  /** The first row that applies decides. */
+  private record Row(boolean applies, SyncVerdict verdict) {}
+
+  private SyncVerdict judge(SourceServer server, Optional<SourceServer> master, StandbyData data) {
     Position latest = data.latest().orElseThrow();
     // A replica forgets its previous ID in a full sync, so its master speaks for it.
     ReplicationState source = master.orElse(server).state();
-
-    // Otherwise the head has restarted, and the supervisors' offset may be an old one from disk.
-    Optional<Position> known =
-        head.filter(
-            own ->
-                own.history().equals(latest.history())
-                    || (own.offset() >= latest.offset() && source.shares(own.history()) >= 0));
-    if (known.isPresent()) {
-      long needed = Math.max(known.get().offset(), latest.offset());
-      if (source.shares(known.get().history()) >= needed) {
-        return once(server, needed);
-      }
-    }
-    if (master.isEmpty()) {
-      return Refused.NO_MASTER;
-    }
+    Optional<Position> known = head.filter(own -> isCredible(own, latest, source));
+    long needed = Math.max(known.orElse(latest).offset(), latest.offset());
     long kept = sharedOffset(data, source);
-    if (kept < 0) {
-      return Refused.UNRELATED;
-    }
-    // From here on, the master's offset stands for what the head has. An earlier one may be less.
-    if (!isSurveyNewer) {
-      return Refused.OLD_SURVEY;
-    }
-    // The head may have taken over, while supervisors with an older state still report a standby.
-    if (master.get().isStopped()) {
-      return Refused.STOPPED;
-    }
-    if (source.id().equals(latest.history())) {
-      return once(server, Math.max(latest.offset(), source.offset()));
-    }
-    if (known.filter(own -> own.offset() > latest.offset()).isPresent()) {
-      return Refused.UNSEEN;
-    }
-    return isFailover(data, kept, master.get()) ? once(server, source.offset()) : Refused.OLDER;
+
+    boolean hasAllData = known.filter(own -> source.shares(own.history()) >= needed).isPresent();
+    boolean isStopped = master.filter(SourceServer::isStopped).isPresent();
+    boolean hasSameHistory = source.id().equals(latest.history());
+    boolean hasFailedOver = master.filter(own -> isFailover(data, kept, own)).isPresent();
+    return Stream.of(
+            new Row(hasAllData, once(server, needed)),
+            new Row(master.isEmpty(), Refused.NO_MASTER),
+            new Row(kept < 0, Refused.UNRELATED),
+            // From here on, the master's offset stands for the head's. An earlier one may be less.
+            new Row(!isSurveyNewer, Refused.OLD_SURVEY),
+            // The head may have taken over, while supervisors with an older state report a standby.
+            new Row(isStopped, Refused.STOPPED),
+            new Row(hasSameHistory, once(server, Math.max(latest.offset(), source.offset()))),
+            new Row(needed > latest.offset(), Refused.UNSEEN),
+            new Row(hasFailedOver, once(server, source.offset())))
+        .filter(Row::applies)
+        .map(Row::verdict)
+        .findFirst()
+        .orElse(Refused.OLDER);
+  }
+
+  /** What the supervisors have seen the standby receive, or else what the head says it has. */
+  private Optional<StandbyData> standbyData() {
+    return Optional.of(permit.dataFor(head))
+        .filter(seen -> seen.latest().isPresent())
+        .or(() -> head.map(own -> new StandbyData(List.of(own), 0, OptionalLong.empty())));
+  }
+
+  /** If not, the head has restarted, and the supervisors' offset may be an old one from disk. */
+  private static boolean isCredible(Position head, Position latest, ReplicationState source) {
+    return head.history().equals(latest.history())
+        || (head.offset() >= latest.offset() && source.shares(head.history()) >= 0);
   }
 
   /** How much of the standby's data is in the source's history; negative if none is. */

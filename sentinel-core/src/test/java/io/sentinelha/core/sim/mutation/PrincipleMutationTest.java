@@ -154,14 +154,14 @@ final class PrincipleMutationTest {
         ofLink(
             "an old survey suffices",
             "SyncRule",
-            "if (!isSurveyNewer) {",
-            "if (servers.isEmpty()) {",
+            "new Row(!isSurveyNewer,",
+            "new Row(false,",
             "aHeadThatWasPromotedByHandGetsNoOlderCopyFromALaggingReplica"),
         ofLink(
             "a stopped source replaces newer data",
             "SyncRule",
-            "if (master.get().isStopped()) {",
-            "if (servers.isEmpty()) {",
+            "new Row(isStopped,",
+            "new Row(false,",
             "supervisorsWithAStateFromBeforeTheSwitchoverEraseNothing"),
         mutation(
             "standby: a lost link stays unknown",

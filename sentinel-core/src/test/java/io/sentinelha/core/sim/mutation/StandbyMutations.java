@@ -41,14 +41,14 @@ final class StandbyMutations {
               "the link does not wait for a lagging server",
               NOT_ERASED,
               "SyncRule",
-              "return once(server, needed);",
-              "return once(server, 0);"),
+              "once(server, needed)",
+              "once(server, 0)"),
           link(
               "an unrelated history is copied",
               NOT_ERASED,
               "SyncRule",
-              "return Refused.UNRELATED;",
-              "return once(server, 0);"),
+              "Refused.UNRELATED",
+              "once(server, 0)"),
           link(
               "a restart passes for a failover",
               NOT_ERASED,
