@@ -247,6 +247,7 @@ final class InitTest {
           --hosts a,b,c --server bundled --level guarded | 2 | cannot save a new role
           --hosts a,b,c --plain-proxy --no-proxy         | 2 | needs a group with TLS and proxies
           --hosts a,b,c --cert-name lb --no-tls          | 2 | needs a group with TLS
+          --hosts a,b,c --replace-authority trust        | 2 | of an earlier run
           --hosts a,b,c --cert-name lb:7379              | 2 | without a port
           """)
   void nothingIsWrittenUnlessEverythingIsRight(String options, int status, String message) {

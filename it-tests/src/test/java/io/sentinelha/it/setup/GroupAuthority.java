@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
@@ -15,13 +16,14 @@ public final class GroupAuthority {
 
   private GroupAuthority() {}
 
-  /** A client's context that trusts the authority in a directory that {@code init} wrote. */
+  /** A client's context that trusts the authorities in a directory that {@code init} wrote. */
   public static SSLContext trust(Path files) throws IOException {
     try (InputStream file = Files.newInputStream(files.resolve("ca.crt"))) {
       KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
       store.load(null, null);
-      store.setCertificateEntry(
-          "ca", CertificateFactory.getInstance("X.509").generateCertificate(file));
+      for (Certificate one : CertificateFactory.getInstance("X.509").generateCertificates(file)) {
+        store.setCertificateEntry("ca-" + store.size(), one);
+      }
       TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
       trust.init(store);
       SSLContext context = SSLContext.getInstance("TLS");

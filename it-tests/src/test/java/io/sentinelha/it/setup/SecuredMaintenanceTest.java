@@ -13,13 +13,19 @@ import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
 import io.sentinelha.testkit.Soak;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.SSLSocketFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -30,8 +36,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Sets up Redis servers with {@code init}, changes their passwords and restores a backup. The tests
- * share one group, which takes long to start.
+ * Sets up Redis servers with {@code init}, changes their passwords and authority, and restores a
+ * backup. The tests share one group, which takes long to start.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -117,6 +123,98 @@ final class SecuredMaintenanceTest {
     }
     assertNoFailedLogin();
     assertOldPasswordsAreRefused();
+  }
+
+  /** The clients read the directory's ca.crt for each connection. */
+  @Test
+  void theAuthorityIsReplacedWithoutItsKeyUnderWritesAndAcrossAFailover() throws Exception {
+    group.awaitFormed();
+    String old = Files.readString(group.files().resolve("ca.crt"));
+    Files.delete(secret("ca.key"));
+    Machine former = group.master();
+    Machine early = group.machines().stream().filter(m -> !m.equals(former)).findAny().get();
+
+    List<String> switchCommands;
+    try (CountingClient writer = startWriter()) {
+      install(group.machines(), replaceAuthority("trust"));
+      switchCommands = replaceAuthority("switch");
+      install(List.of(early), switchCommands);
+      assertThat(String.join("\n", finishAuthority().err()))
+          .contains("old certificate is still in use", former.address() + ":6379")
+          .doesNotContain(early.address() + ":6379");
+      awaitWritesThroughEveryProxy(writer);
+    }
+
+    // One of the two replicas has a new certificate, and must connect to the other or serve it.
+    String count = RespClient.text(call(former, Service.REDIS, "GET", "counter"));
+    for (Machine machine : group.machines()) {
+      Waits.until(
+          "the last write has arrived",
+          () -> count.equals(RespClient.text(call(machine, Service.REDIS, "GET", "counter"))));
+    }
+    crashTheMaster();
+    assertThat(RespClient.text(call(group.master(), Service.REDIS, "GET", "counter")))
+        .isEqualTo(count);
+
+    try (CountingClient writer = startWriter()) {
+      install(group.machines().stream().filter(m -> !m.equals(early)).toList(), switchCommands);
+      for (Machine machine : group.machines()) {
+        Waits.until("the supervisor has its new certificate", () -> hasNewCertificate(machine));
+      }
+      install(group.machines(), replaceAuthority("finish"));
+      awaitWritesThroughEveryProxy(writer);
+    }
+
+    restart(group.machines());
+    try (CountingClient writer = startWriter()) {
+      awaitWritesThroughEveryProxy(writer);
+    }
+    String trusted = Files.readString(group.files().resolve("ca.crt"));
+    assertThat(trusted).containsOnlyOnce("BEGIN").doesNotContain(old);
+    for (Machine machine : group.machines()) {
+      assertThat(machine.run("cat", "/etc/redis/ca.crt", "/etc/sentinel-ha/ca.crt").strip())
+          .isEqualTo((trusted + trusted).strip());
+    }
+  }
+
+  /** Takes a step, and returns the printed commands that make Redis load its files. */
+  private List<String> replaceAuthority(String step) throws IOException {
+    return succeeds("init", group.files().toString(), "--replace-authority", step).out().stream()
+        .filter(line -> line.startsWith("  sentinel call "))
+        .map(line -> line.substring("  sentinel ".length()))
+        .toList();
+  }
+
+  private Cli.Outcome finishAuthority() throws IOException {
+    return group.sentinel("init", group.files().toString(), "--replace-authority", "finish");
+  }
+
+  /** The signal spares the wait until a proxy notices the files, which it does not always log. */
+  private void install(List<Machine> machines, List<String> commands) throws Exception {
+    for (Machine machine : machines) {
+      machine.run("sh", group.files().resolve(machine.address()).resolve("install.sh").toString());
+      reloadProxy(machine);
+      for (String command : commands) {
+        if (command.contains(machine.address() + ":")) {
+          succeeds(command.split(" "));
+        }
+      }
+    }
+  }
+
+  private boolean hasNewCertificate(Machine machine) throws IOException {
+    Path file = group.files().resolve(machine.address()).resolve("node.crt");
+    try (Socket plain = machine.connect(Service.SUPERVISOR);
+        InputStream issued = Files.newInputStream(file)) {
+      SSLSocketFactory tls = GroupAuthority.trust(group.files()).getSocketFactory();
+      SSLSocket socket = (SSLSocket) tls.createSocket(plain, machine.address(), 0, true);
+      return socket
+          .getSession()
+          .getPeerCertificates()[0]
+          .equals(CertificateFactory.getInstance("X.509").generateCertificate(issued));
+    } catch (CertificateException e) {
+      throw new IOException(e);
+    }
   }
 
   @Test
@@ -211,9 +309,16 @@ final class SecuredMaintenanceTest {
     String edit = "s/^(masterauth|sentinel-pass) .*/\\1 " + password("proxy") + "/";
     for (Machine machine : group.machines()) {
       machine.run("sed", "-Ei", edit, "/etc/sentinel-ha/proxy.conf");
-      machine.reload(Service.PROXY);
-      Waits.until("the proxy has reloaded", () -> machine.log(Service.PROXY).contains("Reloaded"));
+      reloadProxy(machine);
     }
+  }
+
+  private static void reloadProxy(Machine machine) throws IOException, InterruptedException {
+    int logged = machine.log(Service.PROXY).length();
+    machine.reload(Service.PROXY);
+    Waits.until(
+        "the proxy has reloaded",
+        () -> machine.log(Service.PROXY).indexOf("Reloaded", logged) >= 0);
   }
 
   private void crashTheMaster() throws IOException {
@@ -284,9 +389,10 @@ final class SecuredMaintenanceTest {
     }
   }
 
-  private void succeeds(String... command) throws IOException {
+  private Cli.Outcome succeeds(String... command) throws IOException {
     Cli.Outcome outcome = group.sentinel(command);
     assertThat(outcome.status()).as("%s: %s", List.of(command), outcome).isZero();
+    return outcome;
   }
 
   private Path secret(String user) {

@@ -1,5 +1,6 @@
 package io.sentinelha.cli.init;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
@@ -8,17 +9,23 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.KeyException;
 import java.security.KeyFactory;
 import java.security.KeyStore;
 import java.security.PrivateKey;
+import java.security.Signature;
 import java.security.cert.Certificate;
+import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -31,37 +38,84 @@ record CertificateAuthority(GroupDirectory directory) {
 
   private static final int AUTHORITY_DAYS = 3650;
   private static final int MAX_COMMON_NAME = 64;
+  private static final String NODE_KEY = "node.key";
+  private static final String NODE_CERTIFICATE = "node.crt";
+  private static final String SIGNATURE = "SHA256withECDSA";
   private static final String SIGNER = "ca";
   private static final String ALIAS = "new";
   private static final String PASSWORD_VARIABLE = "KEYSTORE_PASSWORD";
 
-  private Path certificateFile() {
+  /** What the group's processes and clients trust: two authorities while one replaces the other. */
+  Path certificateFile() {
     return directory.root().resolve("ca.crt");
   }
 
-  private Path keyFile() {
+  Path keyFile() {
     return directory.secretFile("ca.key");
   }
 
   void createIfMissing(GroupPlan plan) throws IOException, GeneralSecurityException {
     if (!Files.exists(certificateFile())) {
-      generate(
-          false,
-          List.of(
-              "-dname",
-              "CN=Sentinel HA authority " + plan.id(),
-              "-validity",
-              Integer.toString(AUTHORITY_DAYS),
-              "-ext",
-              "BasicConstraints:critical=ca:true,pathlen:0",
-              "-ext",
-              "KeyUsage:critical=keyCertSign,cRLSign"),
-          keyFile(),
-          certificateFile());
+      create(plan.id(), keyFile(), certificateFile());
     }
   }
 
-  /** Writes ca.crt, node.key and node.crt. The loopback names serve a proxy's local clients. */
+  /** The certificate is written last. */
+  void create(String name, Path key, Path certificate)
+      throws IOException, GeneralSecurityException {
+    generate(
+        false,
+        List.of(
+            "-dname",
+            "CN=Sentinel HA authority " + name,
+            "-validity",
+            Integer.toString(AUTHORITY_DAYS),
+            "-ext",
+            "BasicConstraints:critical=ca:true,pathlen:0",
+            "-ext",
+            "KeyUsage:critical=keyCertSign,cRLSign"),
+        key,
+        certificate);
+  }
+
+  List<X509Certificate> trusted() throws IOException, GeneralSecurityException {
+    return read(certificateFile());
+  }
+
+  void trust(List<X509Certificate> authorities) throws IOException, GeneralSecurityException {
+    StringBuilder text = new StringBuilder();
+    for (X509Certificate authority : authorities) {
+      text.append(pem("CERTIFICATE", authority.getEncoded()));
+    }
+    GroupDirectory.write(certificateFile(), text.toString());
+  }
+
+  /** The trusted authority whose key the directory has; empty if that key is lost. */
+  Optional<X509Certificate> issuer() throws IOException, GeneralSecurityException {
+    for (X509Certificate candidate : trusted()) {
+      if (isKeyOf(candidate, keyFile())) {
+        return Optional.of(candidate);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Whether a machine's directory has a key, and a certificate for it from the {@link #issuer}. */
+  boolean hasIssued(Path machine) throws IOException, GeneralSecurityException {
+    Optional<X509Certificate> issuer = issuer();
+    if (issuer.isEmpty() || !Files.exists(machine.resolve(NODE_CERTIFICATE))) {
+      return false;
+    }
+    X509Certificate own = read(machine.resolve(NODE_CERTIFICATE)).get(0);
+    return own.getIssuerX500Principal().equals(issuer.get().getSubjectX500Principal())
+        && isKeyOf(own, machine.resolve(NODE_KEY));
+  }
+
+  void copyTrustTo(Path machine) throws IOException {
+    GroupDirectory.write(machine.resolve("ca.crt"), Files.readString(certificateFile()));
+  }
+
+  /** Writes node.key and node.crt. The loopback names serve a proxy's local clients. */
   void issue(Host host, List<Host> furtherNames, Path target)
       throws IOException, GeneralSecurityException {
     String name = host.text();
@@ -85,9 +139,8 @@ record CertificateAuthority(GroupDirectory directory) {
             "ExtendedKeyUsage=serverAuth,clientAuth",
             "-ext",
             "SAN=" + names + ",dns:localhost,ip:127.0.0.1"),
-        target.resolve("node.key"),
-        target.resolve("node.crt"));
-    GroupDirectory.write(target.resolve("ca.crt"), Files.readString(certificateFile()));
+        target.resolve(NODE_KEY),
+        target.resolve(NODE_CERTIFICATE));
   }
 
   private void generate(boolean isSigned, List<String> options, Path key, Path certificate)
@@ -99,7 +152,9 @@ record CertificateAuthority(GroupDirectory directory) {
       KeyStore store = KeyStore.getInstance("PKCS12");
       store.load(null, null);
       if (isSigned) {
-        store.setKeyEntry(SIGNER, readKey(), secret, new Certificate[] {readCertificate()});
+        Certificate issuer =
+            issuer().orElseThrow(() -> new KeyException(keyFile() + " is not its key"));
+        store.setKeyEntry(SIGNER, readKey(keyFile()), secret, new Certificate[] {issuer});
       }
       try (OutputStream out = Files.newOutputStream(file)) {
         store.store(out, secret);
@@ -122,7 +177,7 @@ record CertificateAuthority(GroupDirectory directory) {
     command.addAll(
         List.of("-genkeypair", "-alias", ALIAS, "-keyalg", "EC", "-groupname", "secp256r1"));
     // Valid since yesterday, in case a machine's clock is behind.
-    command.addAll(List.of("-sigalg", "SHA256withECDSA", "-startdate", "-1d"));
+    command.addAll(List.of("-sigalg", SIGNATURE, "-startdate", "-1d"));
     command.addAll(List.of("-keystore", store.toString(), "-storepass:env", PASSWORD_VARIABLE));
     command.addAll(options);
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
@@ -142,15 +197,38 @@ record CertificateAuthority(GroupDirectory directory) {
     }
   }
 
-  private PrivateKey readKey() throws IOException, GeneralSecurityException {
-    String body = Files.readString(keyFile()).replaceAll("-----[A-Z ]+-----", "");
+  private static PrivateKey readKey(Path file) throws IOException, GeneralSecurityException {
+    String body = Files.readString(file, ISO_8859_1).replaceAll("-----[A-Z ]+-----", "");
     return KeyFactory.getInstance("EC")
         .generatePrivate(new PKCS8EncodedKeySpec(Base64.getMimeDecoder().decode(body)));
   }
 
-  private Certificate readCertificate() throws IOException, GeneralSecurityException {
-    try (InputStream in = Files.newInputStream(certificateFile())) {
-      return CertificateFactory.getInstance("X.509").generateCertificate(in);
+  /** False also for a file that is missing or damaged. */
+  static boolean isKeyOf(X509Certificate certificate, Path key) throws IOException {
+    try {
+      Signature signature = Signature.getInstance(SIGNATURE);
+      signature.initSign(readKey(key));
+      byte[] signed = signature.sign();
+      signature.initVerify(certificate.getPublicKey());
+      return signature.verify(signed);
+    } catch (NoSuchFileException | GeneralSecurityException | IllegalArgumentException e) {
+      return false;
+    }
+  }
+
+  /** At least one. */
+  static List<X509Certificate> read(Path file) throws IOException, GeneralSecurityException {
+    try (InputStream in = Files.newInputStream(file)) {
+      List<X509Certificate> all =
+          CertificateFactory.getInstance("X.509").generateCertificates(in).stream()
+              .map(X509Certificate.class::cast)
+              .toList();
+      if (all.isEmpty()) {
+        throw new CertificateException("no certificate");
+      }
+      return all;
+    } catch (CertificateException e) {
+      throw new CertificateException(file + ": " + e.getMessage(), e);
     }
   }
 

@@ -24,12 +24,15 @@ record GroupDirectory(Path root) {
 
   static final String ADMIN_TOKEN = "admin-token";
   static final String VIEW_TOKEN = "view-token";
+  static final String NEXT_AUTHORITY = "next-ca.crt";
 
   private static final String PLAN = "group.properties";
   private static final String SECRETS = "secrets";
   private static final String PROFILE = "profile";
-  private static final String FORMAT = "2";
-  private static final List<String> READABLE_FORMATS = List.of("1", FORMAT);
+  private static final List<String> READABLE_FORMATS = List.of("1", "2", "3");
+
+  /** A release that ignores one of these secrets would write files that the group rejects. */
+  private static final List<String> SECRETS_OF_FORMAT_3 = List.of(NEXT_AUTHORITY);
 
   /** The entries that no machine's directory may replace. */
   static final List<String> RESERVED = List.of(PLAN, SECRETS, PROFILE, "ca.crt");
@@ -133,7 +136,7 @@ record GroupDirectory(Path root) {
         certificate-names=%s
         """
             .formatted(
-                FORMAT,
+                format(),
                 plan.id(),
                 plan.name(),
                 plan.server(),
@@ -145,6 +148,11 @@ record GroupDirectory(Path root) {
                 plan.quorum(),
                 join(plan.hosts()),
                 join(plan.certificateNames())));
+  }
+
+  /** The lowest that describes the directory, so that an earlier release can use it if possible. */
+  private String format() {
+    return SECRETS_OF_FORMAT_3.stream().map(this::secretFile).anyMatch(Files::exists) ? "3" : "2";
   }
 
   /** Keeps those that an interrupted run has written. */

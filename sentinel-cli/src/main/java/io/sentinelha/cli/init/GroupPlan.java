@@ -91,6 +91,13 @@ record GroupPlan(
         otherNames);
   }
 
+  /** Those on which a machine serves other machines. */
+  List<Integer> ports() {
+    return proxy
+        ? List.of(SERVER_PORT, SUPERVISOR_PORT, PROXY_PORT)
+        : List.of(SERVER_PORT, SUPERVISOR_PORT);
+  }
+
   String supervisors() {
     return hosts.stream().map(host -> host.withPort(SUPERVISOR_PORT)).collect(joining(","));
   }

@@ -32,15 +32,24 @@ record GroupWriter(GroupPlan plan, GroupDirectory directory, Consumer<String> pr
     }
   }
 
-  /** Gives all the hosts new certificates, and some of them their other files. */
-  void write(List<Host> hosts, List<MachineFiles> machines)
+  /**
+   * Brings the directories of these hosts up to date.
+   *
+   * @param renewed those that get a new certificate
+   * @param machines those that also get their configuration
+   */
+  void write(List<Host> hosts, List<Host> renewed, List<MachineFiles> machines)
       throws IOException, GeneralSecurityException {
+    CertificateAuthority authority = new CertificateAuthority(directory);
     for (Host host : hosts) {
       Path target = directory.machine(host);
       progress.accept("Writing " + target);
       GroupDirectory.createDirectory(target);
       if (plan.tls()) {
-        new CertificateAuthority(directory).issue(host, plan.certificateNames(), target);
+        authority.copyTrustTo(target);
+        if (renewed.contains(host)) {
+          authority.issue(host, plan.certificateNames(), target);
+        }
       }
     }
     for (Host host : directory.hasLink() ? plan.hosts() : List.<Host>of()) {

@@ -12,7 +12,9 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,7 +56,8 @@ import picocli.CommandLine.Spec;
       "  sentinel init locks --hosts db1,db2,db3 --write-safety lossless",
       "  sentinel init orders --hosts 10.0.0.4 --remove 10.0.0.3",
       "  sentinel init orders --hosts db1,db2,db3 --source old:6379 --source-profile old.profile",
-      "  sentinel init orders --renew --cert-name redis.example.com"
+      "  sentinel init orders --renew --cert-name redis.example.com",
+      "  sentinel init orders --replace-authority trust"
     })
 public final class InitCommand implements Callable<Integer> {
 
@@ -157,6 +160,19 @@ public final class InitCommand implements Callable<Integer> {
               + " days.")
   private boolean renews;
 
+  @Option(
+      names = AuthorityReplacement.OPTION,
+      paramLabel = "STEP",
+      description =
+          "Replace the certificate authority without an outage, in three runs: trust (both"
+              + " authorities), switch (to new certificates) and finish (drop the old authority).")
+  private Optional<ReplacementStep> authorityStep = Optional.empty();
+
+  @Option(
+      names = "--force",
+      description = "Drop the old authority without checking the running group's certificates.")
+  private boolean isForced;
+
   @Mixin private LinkOptions linkOptions = new LinkOptions();
 
   @Option(names = "--dry-run", description = "Check and describe, but write nothing.")
@@ -180,7 +196,7 @@ public final class InitCommand implements Callable<Integer> {
               + root
               + " ("
               + e.getMessage()
-              + "); restore ca.crt and secrets/ca.key");
+              + "); restore that file. Every machine has a copy of ca.crt");
     }
   }
 
@@ -188,20 +204,28 @@ public final class InitCommand implements Callable<Integer> {
     Optional<GroupPlan> saved = directory.readPlan();
     GroupPlan plan = saved.map(earlier -> extend(earlier, directory)).orElseGet(this::newPlan);
     Map<String, String> link = link(plan);
+    Map<Replacement, ReplacementStep> steps = replacements(plan, saved.isEmpty(), directory);
+    boolean changesAll = renews || !link.isEmpty() || !steps.isEmpty();
     List<Host> missing =
         plan.hosts().stream()
-            .filter(host -> renews || !link.isEmpty() || parse(hosts).contains(host))
+            .filter(host -> changesAll || parse(hosts).contains(host))
             .filter(
                 host ->
                     saved.filter(earlier -> earlier.hosts().contains(host)).isEmpty()
                         || !Files.exists(directory.machine(host).resolve(MachineFiles.SCRIPT)))
             .toList();
+    AuthorityReplacement authority = new AuthorityReplacement(plan, directory);
+    boolean hasAuthority = saved.isPresent() && plan.tls();
+    if (hasAuthority && authorityStep.isEmpty() && (renews || !missing.isEmpty())) {
+      authority.requireUsableAuthority(Instant.now());
+    }
     List<MachineFiles> machines = new ArrayList<>();
     if (!missing.isEmpty()) {
-      Host master = master(plan, saved.isEmpty(), directory, missing);
+      boolean onlyUpdates = renews || !steps.isEmpty();
+      Host master = master(plan, saved.isEmpty(), directory, onlyUpdates ? List.of() : missing);
       missing.forEach(host -> machines.add(new MachineFiles(plan, directory, host, master)));
     }
-    List<Host> written = renews ? plan.hosts() : missing;
+    List<Host> changed = changesAll ? plan.hosts() : missing;
     if (!isDryRun) {
       GroupWriter writer = new GroupWriter(plan, directory, this::progress);
       if (saved.isEmpty()) {
@@ -210,10 +234,46 @@ public final class InitCommand implements Callable<Integer> {
       if (!link.isEmpty()) {
         writer.saveLink(link);
       }
-      writer.write(written, machines);
+      for (Map.Entry<Replacement, ReplacementStep> step : steps.entrySet()) {
+        step.getKey().take(step.getValue());
+      }
+      List<Host> renewed =
+          authorityStep.isPresent() ? authority.hostsToRenew() : renews ? plan.hosts() : missing;
+      writer.write(changed, renewed, machines);
     }
-    List<Host> changed = link.isEmpty() ? written : plan.hosts();
-    print(new NextSteps(plan, directory, changed, renews && saved.isPresent(), !link.isEmpty()));
+    List<String> warnings = new ArrayList<>();
+    if (hasAuthority) {
+      authority.expiry(Instant.now()).ifPresent(warnings::add);
+      if (authorityStep.isEmpty()) {
+        authority.reminder().ifPresent(warnings::add);
+      }
+    }
+    boolean reloads = saved.isPresent() && (renews || authorityStep.isPresent());
+    print(
+        new NextSteps(plan, directory, changed, reloads, !link.isEmpty()),
+        new ReplacementGuide(steps),
+        warnings);
+  }
+
+  /** The steps that the options ask for. All are checked before any is taken. */
+  private Map<Replacement, ReplacementStep> replacements(
+      GroupPlan plan, boolean isNew, GroupDirectory directory)
+      throws IOException, GeneralSecurityException {
+    Map<Replacement, ReplacementStep> steps = new LinkedHashMap<>();
+    authorityStep.ifPresent(step -> steps.put(new AuthorityReplacement(plan, directory), step));
+    for (Map.Entry<Replacement, ReplacementStep> step : steps.entrySet()) {
+      Replacement replacement = step.getKey();
+      if (isNew || renews || !hosts.isEmpty() || linkOptions.isGiven()) {
+        throw usageError(
+            replacement.option()
+                + " needs the directory of an earlier run, and no --hosts, --renew or --source");
+      }
+      replacement.requireInOrder(step.getValue());
+      if (!isForced) {
+        replacement.checkGroup(step.getValue());
+      }
+    }
+    return steps;
   }
 
   private Map<String, String> link(GroupPlan plan) throws IOException {
@@ -322,6 +382,9 @@ public final class InitCommand implements Callable<Integer> {
     if (renews && !plan.tls()) {
       throw usageError("--renew needs a group with TLS");
     }
+    if (authorityStep.isPresent() && !plan.tls()) {
+      throw usageError(AuthorityReplacement.OPTION + " needs a group with TLS");
+    }
     if (!plan.certificateNames().isEmpty() && !plan.tls()) {
       throw usageError("--cert-name needs a group with TLS");
     }
@@ -363,7 +426,7 @@ public final class InitCommand implements Callable<Integer> {
       return plan.hosts().get(0);
     }
     Host current = new RunningGroup(plan, directory).master();
-    if ((missing.contains(current) && !renews) || !plan.hosts().contains(current)) {
+    if (missing.contains(current) || !plan.hosts().contains(current)) {
       throw new CommandFailedException(
           current + " is the master: run 'sentinel switchover " + plan.name() + "' first");
     }
@@ -377,22 +440,44 @@ public final class InitCommand implements Callable<Integer> {
     }
   }
 
-  private void print(NextSteps steps) {
+  private void print(NextSteps steps, ReplacementGuide guide, List<String> warnings)
+      throws IOException, GeneralSecurityException {
+    printResult(steps, guide);
+    out().flush();
+    // Last, so that the instructions do not scroll them away.
+    PrintWriter err = spec.commandLine().getErr();
+    warnings.forEach(warning -> err.println("warning: " + warning));
+    err.flush();
+  }
+
+  private void printResult(NextSteps steps, ReplacementGuide guide)
+      throws IOException, GeneralSecurityException {
     GroupPlan plan = steps.plan();
     if (json) {
       ResultPrinter.json(
           out(),
           "Init",
           Map.of(
-              "name", plan.name(),
-              "server", plan.server().toString(),
-              "writeSafety", plan.level().toString(),
-              "dryRun", isDryRun,
-              "hosts", plan.hosts().stream().map(Host::text).toList(),
-              "written", steps.machines().stream().map(Host::text).toList(),
-              "profile", steps.directory().profile().toString(),
-              "install", steps.installCommands(),
-              "check", steps.checkCommands()));
+              "name",
+              plan.name(),
+              "server",
+              plan.server().toString(),
+              "writeSafety",
+              plan.level().toString(),
+              "dryRun",
+              isDryRun,
+              "hosts",
+              plan.hosts().stream().map(Host::text).toList(),
+              "written",
+              steps.machines().stream().map(Host::text).toList(),
+              "profile",
+              steps.directory().profile().toString(),
+              "install",
+              steps.installCommands(),
+              "check",
+              steps.checkCommands(),
+              "next",
+              isDryRun ? List.of() : guide.nextCommands()));
       return;
     }
     ResultPrinter.line(
@@ -406,6 +491,10 @@ public final class InitCommand implements Callable<Integer> {
         plan.proxy() ? "proxy" : "no proxy");
     if (isDryRun) {
       steps.machines().forEach(host -> progress("Would write " + steps.directory().machine(host)));
+      return;
+    }
+    if (!guide.taken().isEmpty()) {
+      guide.print(out(), steps);
       return;
     }
     if (steps.machines().isEmpty()) {

@@ -42,6 +42,10 @@ final class LinkOptions {
           "A profile with the link's logins and TLS files for the source. Every machine gets a copy of them.")
   private Optional<Path> profile = Optional.empty();
 
+  boolean isGiven() {
+    return !addresses.isEmpty() || master.isPresent() || profile.isPresent();
+  }
+
   /**
    * Each file by its name; none without {@code --source}.
    *
@@ -49,7 +53,7 @@ final class LinkOptions {
    */
   Map<String, String> files(GroupPlan plan) throws IOException {
     Map<String, String> files = new LinkedHashMap<>();
-    if (addresses.isEmpty() && master.isEmpty() && profile.isEmpty()) {
+    if (!isGiven()) {
       return files;
     }
     check(plan);

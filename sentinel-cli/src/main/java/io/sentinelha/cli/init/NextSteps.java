@@ -12,7 +12,7 @@ record NextSteps(
     GroupPlan plan,
     GroupDirectory directory,
     List<Host> machines,
-    boolean renews,
+    boolean hasNewTlsFiles,
     boolean hasNewLink) {
 
   List<String> installCommands() {
@@ -32,7 +32,7 @@ record NextSteps(
     commands.add(
         "export SENTINEL_PROFILE="
             + quote(directory.profile().toAbsolutePath().normalize().toString()));
-    if (renews && !plan.isBundled()) {
+    if (hasNewTlsFiles && !plan.isBundled()) {
       // Redis and Valkey read the files again only on this command.
       for (Host host : machines) {
         commands.add(

@@ -1,16 +1,29 @@
 package io.sentinelha.cli.init;
 
+import io.netty.handler.ssl.JdkSslContext;
+import io.netty.handler.ssl.SslContextBuilder;
 import io.sentinelha.cli.client.Access;
 import io.sentinelha.cli.client.CommandFailedException;
+import io.sentinelha.cli.client.Connection;
 import io.sentinelha.cli.client.NodeConnection;
 import io.sentinelha.cli.client.SupervisorClient;
 import io.sentinelha.core.acl.StandardUser;
 import io.sentinelha.core.engine.Credentials;
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.resp.client.RespClient;
+import io.sentinelha.resp.net.TlsFiles;
 import java.io.IOException;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.security.cert.CertificateException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.SSLSocketFactory;
 
-/** Compares the saved files with the running group, before a machine is added to it. */
+/** Compares the saved files with the running group, before a change that depends on them. */
 record RunningGroup(GroupPlan plan, GroupDirectory directory) {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
@@ -42,6 +55,47 @@ record RunningGroup(GroupPlan plan, GroupDirectory directory) {
           e.text()
               + "\nThe new machine must start with the current master. If the group does not run"
               + " yet or cannot be reached from here, name it with --master-host.");
+    }
+  }
+
+  /**
+   * Fails unless every process presents a certificate of this authority. It sends no password. A
+   * proxy may be out of reach, because only the applications need its port.
+   *
+   * @param repeat the command that prints how to install those certificates
+   */
+  void requireCertificatesFrom(Path authority, String repeat) throws IOException {
+    SslContextBuilder builder = SslContextBuilder.forClient();
+    new TlsFiles(Map.of("tls-ca-cert-file", authority.toString())).toClient(builder);
+    SSLSocketFactory tls = ((JdkSslContext) builder.build()).context().getSocketFactory();
+    int millis = (int) TIMEOUT.toMillis();
+    List<String> outdated = new ArrayList<>();
+    List<String> unreachable = new ArrayList<>();
+    for (Host host : plan.hosts()) {
+      for (int port : plan.ports()) {
+        try (Socket plain = RespClient.connect(host.text(), port, millis);
+            SSLSocket socket = (SSLSocket) tls.createSocket(plain, host.text(), port, true)) {
+          socket.setSoTimeout(millis);
+          socket.startHandshake();
+        } catch (IOException e) {
+          if (e.getCause() instanceof CertificateException) {
+            outdated.add(host.withPort(port));
+          } else if (port != GroupPlan.PROXY_PORT) {
+            unreachable.add(host.withPort(port) + " (" + Connection.reason(e) + ")");
+          }
+        }
+      }
+    }
+    if (!outdated.isEmpty()) {
+      throw new CommandFailedException(
+          "nothing was changed: the old certificate is still in use at %s. Run all the commands that this prints, and wait 10 s: %s"
+              .formatted(String.join(", ", outdated), repeat));
+    }
+    if (!unreachable.isEmpty()) {
+      throw new CommandFailedException(
+          CommandFailedException.UNREACHABLE,
+          "nothing was changed: cannot check the certificate of %s. Start what is down, or add --force, and install the files there before it starts"
+              .formatted(String.join(", ", unreachable)));
     }
   }
 

@@ -10,6 +10,7 @@ import io.sentinelha.resp.net.CertificateValidity;
 import io.sentinelha.resp.net.CertificateValidity.Stage;
 import io.sentinelha.resp.net.HandshakeFailure;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +22,13 @@ public final class CertificateFindings {
 
   private static final String REPLACE_FILES =
       "replace the certificate's files; they are read again within 10 s";
+
+  private static final String REPLACE_AUTHORITY =
+      "replace the authority on all machines and clients; for a group from init, begin with"
+          + " 'sentinel init DIR --replace-authority trust'";
+
+  /** Every client needs the new authority, which takes far longer than a renewal. */
+  private static final Duration AUTHORITY_NOTICE = Duration.ofDays(365);
 
   private final MasterFacts facts;
   private final Instant now;
@@ -49,17 +57,59 @@ public final class CertificateFindings {
   public static List<Finding> ofOwn(Map<String, List<X509Certificate>> paths, Instant now) {
     List<Finding> found = new ArrayList<>();
     paths.forEach(
-        (file, path) ->
-            CertificateValidity.worst(path, now)
-                .map(
-                    worst ->
-                        dated(
-                            worst.stage(now),
-                            Severity.CRITICAL,
-                            "uses " + file + ": " + TextValidator.visible(worst.describe(now)),
-                            REPLACE_FILES))
-                .ifPresent(finding -> found.add(finding.about(file))));
+        (file, path) -> {
+          CertificateValidity.worst(path, now)
+              .map(
+                  worst ->
+                      dated(
+                          worst.stage(now),
+                          Severity.CRITICAL,
+                          "uses " + file + ": " + TextValidator.visible(worst.describe(now)),
+                          remedyFor(path, now, REPLACE_FILES)))
+              .ifPresent(finding -> found.add(finding.about(file)));
+          rootOf(path)
+              .filter(root -> isNearItsEnd(root, now))
+              .ifPresent(root -> found.add(authorityExpiring(file, root)));
+        });
     return found;
+  }
+
+  /** The authority that clients trust. An intermediate one changes with the certificate's files. */
+  private static Optional<CertificateValidity> rootOf(List<X509Certificate> path) {
+    return path.stream()
+        .skip(1)
+        .filter(issuer -> issuer.getSubjectX500Principal().equals(issuer.getIssuerX500Principal()))
+        .findFirst()
+        .map(
+            root ->
+                new CertificateValidity(
+                    root.getSubjectX500Principal().toString(),
+                    root.getNotBefore().toInstant(),
+                    root.getNotAfter().toInstant()));
+  }
+
+  /** A short-lived authority is reported only in its last quarter, as a certificate is. */
+  private static boolean isNearItsEnd(CertificateValidity root, Instant now) {
+    Duration left = Duration.between(now, root.end());
+    return !left.isNegative()
+        && left.compareTo(AUTHORITY_NOTICE) < 0
+        && left.compareTo(Duration.between(root.begin(), root.end()).dividedBy(4)) < 0;
+  }
+
+  private static Finding authorityExpiring(String file, CertificateValidity root) {
+    String text =
+        "uses %s, whose authority %s expires at %s"
+            .formatted(file, TextValidator.visible(root.subject()), root.end());
+    return FindingCode.AUTHORITY_EXPIRING.warning(text, REPLACE_AUTHORITY).about(file);
+  }
+
+  /** A new certificate does not help if its authority is what ends. */
+  private static String remedyFor(List<X509Certificate> path, Instant now, String otherwise) {
+    return rootOf(path)
+            .filter(root -> root.stage(now) != Stage.VALID && !now.isBefore(root.begin()))
+            .isPresent()
+        ? REPLACE_AUTHORITY
+        : otherwise;
   }
 
   private void node(PrimaryView master, NodeView node) {
@@ -95,7 +145,7 @@ public final class CertificateFindings {
     String text = who + (isInvalid ? " accepts no new TLS connection: " : ": ") + why;
     Severity severity = ifInvalid == Impact.NONE ? Severity.WARNING : Severity.CRITICAL;
     found.add(
-        dated(stage, severity, text, remedy)
+        dated(stage, severity, text, remedyFor(last.path(), now, remedy))
             .causing(isInvalid ? ifInvalid : Impact.NONE)
             .about(at));
   }

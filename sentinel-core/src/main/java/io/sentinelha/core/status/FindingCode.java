@@ -212,6 +212,10 @@ public enum FindingCode {
       Section.NODE,
       "A certificate expires soon.",
       "Replace its files, and have the process load them."),
+  AUTHORITY_EXPIRING(
+      Section.NODE,
+      "The root authority of a supervisor's certificate expires within a year.",
+      "Replace it on all machines and clients, as `sentinel init DIR --replace-authority` does."),
   TLS_HANDSHAKE(
       Section.NODE,
       "Open connections to a node or supervisor work, but a new TLS connection fails.",

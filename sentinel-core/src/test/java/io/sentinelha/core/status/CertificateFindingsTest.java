@@ -87,6 +87,38 @@ final class CertificateFindingsTest {
         .matches(f -> f.code().equals("tls-handshake") && f.severity() == Severity.WARNING);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "366, ''",
+    "364, authority-expiring",
+    "29, certificate-expiring authority-expiring",
+    "-1, certificate-expired"
+  })
+  void theEndOfTheAuthorityIsReportedAYearAhead(int daysLeft, String codes) throws Exception {
+    Instant end = root.certificate().getNotAfter().toInstant();
+    List<X509Certificate> path = List.of(root.issue("db").certificate(), root.certificate());
+
+    List<Finding> found =
+        CertificateFindings.ofOwn(Map.of("file", path), end.minus(Duration.ofDays(daysLeft)));
+
+    assertThat(String.join(" ", found.stream().map(Finding::code).toList())).isEqualTo(codes);
+    assertThat(found)
+        .allMatch(f -> f.severity() != Severity.ADVICE)
+        .allMatch(f -> f.remedy().contains("--replace-authority"));
+  }
+
+  @Test
+  void anIntermediateOrASelfSignedCertificateIsNoAuthorityToReplace() throws Exception {
+    TestAuthority issuer = issue("issuer", -3000, 100);
+    List<X509Certificate> path =
+        List.of(issuer.issue("db").certificate(), issuer.certificate(), root.certificate());
+    Instant late = root.certificate().getNotAfter().toInstant().minus(Duration.ofDays(100));
+
+    assertThat(CertificateFindings.ofOwn(Map.of("file", path), NOW)).isEmpty();
+    assertThat(CertificateFindings.ofOwn(Map.of("file", List.of(root.certificate())), late))
+        .isEmpty();
+  }
+
   @Test
   void anIssuerCountsButAnUnusedCertificateOfTheChainDoesNot() throws Exception {
     TestAuthority issuer = issue("issuer", -365, -1);
