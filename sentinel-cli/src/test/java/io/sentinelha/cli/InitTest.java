@@ -98,9 +98,14 @@ final class InitTest {
                 + other.resolve("profile"));
     succeed("--hosts d.test --master-host a.test");
 
+    String admin = Files.readString(other.resolve("secrets/admin")).strip();
     assertThat(out)
-        .contains("standby-link 127.0.0.1:7380 --all", "sh c.test/install.sh")
-        .doesNotContain(Files.readString(other.resolve("secrets/admin")).strip());
+        .containsSubsequence(
+            "--add-source-user --source x.test:26379,y.test:26379 --source-master mymaster",
+            "sh c.test/install.sh",
+            "standby-link 127.0.0.1:7380 --all")
+        .doesNotContain(admin, read("secrets/source-password").strip());
+    assertThat(new InitDirectory(group).files().values()).noneMatch(text -> text.contains(admin));
     assertThat(read("a.test/install.sh")).isEqualTo(script);
     assertThat(read("d.test/sentinel.conf")).contains("standby-link mymaster 127.0.0.1:7380");
     for (String host : List.of("a.test", "d.test")) {
@@ -118,6 +123,29 @@ final class InitTest {
           .contains("tls-standby-port 7380");
     }
     assertThat(init("--source x.test:1,y.test:2").err()).contains("--source-master");
+  }
+
+  @Test
+  void aLinkHasOnlyTheLoginAndTheFilesOfTheLatestProfile() throws Exception {
+    succeed(PLAIN);
+    Path profile = group.resolveSibling("old.profile");
+    String source = "--source old.test:6379 --source-profile " + profile;
+    Files.writeString(group.resolveSibling("any.pem"), "content");
+    Files.writeString(profile, "password hunter2\ncacert any.pem\ncert any.pem\nkey any.pem\n");
+
+    assertThat(init(source + " --copy-source-login").err()).contains("the login of", "the key of");
+    assertThat(read("a.test/link.conf")).contains("source-pass hunter2");
+    assertThat(group.resolve("a.test/source.key")).exists();
+
+    Files.writeString(profile, "password hunter2\n");
+    assertThat(new InitDirectory(group).succeedTwice(source).err()).isEmpty();
+    assertThat(read("a.test/link.conf"))
+        .contains("source-user link-", "source-pass " + read("secrets/source-password"))
+        .doesNotContain("hunter2", "source-sentinel-");
+    assertThat(new InitDirectory(group).files().values()).doesNotContain("content");
+
+    assertThat(succeed("--source old.test:6379")).doesNotContain("--add-source-user");
+    assertThat(read("a.test/link.conf")).doesNotContain("source-user", "source-pass");
   }
 
   @Test

@@ -218,6 +218,29 @@ final class SecuredMaintenanceTest {
   }
 
   @Test
+  void theLinkOfAnotherGroupGetsAUserThatEveryProcessSaves() throws IOException {
+    group.awaitFormed();
+    String supervisors =
+        String.join(",", group.machines().stream().map(m -> m.address() + ":26379").toList());
+    String line =
+        "init standby --hosts a,b,c --no-tls --add-source-user --source-profile group/profile"
+            + " --source-master %s --source %s".formatted(NAME, supervisors);
+
+    assertThat(succeeds(line.split(" ")).err()).isEmpty();
+
+    Path link = group.files().resolveSibling("standby/a/link.conf");
+    for (Machine machine : group.machines()) {
+      try (RespClient server = group.connect(machine, Service.REDIS, "admin");
+          RespClient supervisor = group.connect(machine, Service.SUPERVISOR, "admin")) {
+        LinkUserTest.assertLinkUser(server, "servers:", link);
+        LinkUserTest.assertLinkUser(supervisor, "Sentinels:", link);
+      }
+      assertThat(machine.run("grep", "-rl", "link-", "/etc/redis", "/var/lib/sentinel-ha"))
+          .contains("redis.conf", "state.json");
+    }
+  }
+
+  @Test
   void aLocalClientNeedsOnlyAPasswordAndCannotAdminister() throws IOException {
     Machine machine = group.machines().get(1);
     String client = "REDISCLI_AUTH=" + password("default") + " redis-cli -p 7378 ";

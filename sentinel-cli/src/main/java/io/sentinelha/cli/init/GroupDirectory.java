@@ -46,6 +46,10 @@ record GroupDirectory(Path root) {
     return HexFormat.of().formatHex(drawn);
   }
 
+  static String randomSecret() {
+    return randomHex(SECRET_BYTES);
+  }
+
   Path profile() {
     return root.resolve(PROFILE);
   }
@@ -168,7 +172,7 @@ record GroupDirectory(Path root) {
             .map(StandardUser::userName);
     for (String name : Stream.concat(users, Stream.of(ADMIN_TOKEN, VIEW_TOKEN)).toList()) {
       if (!Files.exists(secretFile(name))) {
-        write(secretFile(name), randomHex(SECRET_BYTES) + "\n");
+        write(secretFile(name), randomSecret() + "\n");
       }
     }
   }

@@ -8,6 +8,7 @@ import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Writes a group's files, in an order that lets an interrupted run be repeated. */
 record GroupWriter(GroupPlan plan, GroupDirectory directory, Consumer<String> progress) {
@@ -22,7 +23,8 @@ record GroupWriter(GroupPlan plan, GroupDirectory directory, Consumer<String> pr
 
   /** Replaces the link's files among the secrets, from where every machine gets them. */
   void saveLink(Map<String, String> files) throws IOException {
-    for (String name : LinkOptions.FILES) {
+    for (String name :
+        Stream.concat(Stream.of(LinkOptions.PASSWORD), LinkOptions.FILES.stream()).toList()) {
       String text = files.get(name);
       if (text == null) {
         Files.deleteIfExists(directory.secretFile(name));
@@ -76,6 +78,8 @@ record GroupWriter(GroupPlan plan, GroupDirectory directory, Consumer<String> pr
     for (String name : LinkOptions.FILES) {
       if (Files.exists(directory.secretFile(name))) {
         GroupDirectory.write(machine.resolve(name), Files.readString(directory.secretFile(name)));
+      } else {
+        Files.deleteIfExists(machine.resolve(name));
       }
     }
   }

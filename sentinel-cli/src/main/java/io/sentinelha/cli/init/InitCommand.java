@@ -47,8 +47,8 @@ import picocli.CommandLine.Spec;
       "0:success",
       "1:failed; the reason is on standard error",
       "2:invalid command line",
-      "4:the running group cannot be reached",
-      "7:the running group rejects a saved password"
+      "4:the running group, or the source, cannot be reached",
+      "7:the running group rejects a saved password, or the source its profile's login"
     },
     footerHeading = "%nExamples:%n",
     footer = {
@@ -203,7 +203,7 @@ public final class InitCommand implements Callable<Integer> {
   private void run(GroupDirectory directory) throws IOException, GeneralSecurityException {
     Optional<GroupPlan> saved = directory.readPlan();
     GroupPlan plan = saved.map(earlier -> extend(earlier, directory)).orElseGet(this::newPlan);
-    Map<String, String> link = link(plan);
+    Map<String, String> link = link(plan, directory);
     Map<Replacement, ReplacementStep> steps = replacements(plan, saved.isEmpty(), directory);
     boolean changesAll = renews || !link.isEmpty() || !steps.isEmpty();
     List<Host> missing =
@@ -226,6 +226,7 @@ public final class InitCommand implements Callable<Integer> {
       missing.forEach(host -> machines.add(new MachineFiles(plan, directory, host, master)));
     }
     List<Host> changed = changesAll ? plan.hosts() : missing;
+    List<String> warnings = new ArrayList<>();
     if (!isDryRun) {
       GroupWriter writer = new GroupWriter(plan, directory, this::progress);
       if (saved.isEmpty()) {
@@ -240,8 +241,11 @@ public final class InitCommand implements Callable<Integer> {
       List<Host> renewed =
           authorityStep.isPresent() ? authority.hostsToRenew() : renews ? plan.hosts() : missing;
       writer.write(changed, renewed, machines);
+      linkOptions.addUser(plan, directory, this::progress).ifPresent(warnings::add);
+      if (!link.isEmpty() || !missing.isEmpty()) {
+        warnings.addAll(LinkOptions.warnings(directory));
+      }
     }
-    List<String> warnings = new ArrayList<>();
     if (hasAuthority) {
       authority.expiry(Instant.now()).ifPresent(warnings::add);
       if (authorityStep.isEmpty()) {
@@ -250,7 +254,13 @@ public final class InitCommand implements Callable<Integer> {
     }
     boolean reloads = saved.isPresent() && (renews || authorityStep.isPresent());
     print(
-        new NextSteps(plan, directory, changed, reloads, !link.isEmpty()),
+        new NextSteps(
+            plan,
+            directory,
+            changed,
+            reloads,
+            !link.isEmpty(),
+            linkOptions.userCommand(directory, link)),
         new ReplacementGuide(steps),
         warnings);
   }
@@ -276,9 +286,9 @@ public final class InitCommand implements Callable<Integer> {
     return steps;
   }
 
-  private Map<String, String> link(GroupPlan plan) throws IOException {
+  private Map<String, String> link(GroupPlan plan, GroupDirectory directory) throws IOException {
     try {
-      return linkOptions.files(plan);
+      return linkOptions.files(plan, directory);
     } catch (IllegalArgumentException e) {
       throw usageError(String.valueOf(e.getMessage()));
     }

@@ -1,9 +1,14 @@
 package io.sentinelha.cli.init;
 
+import static java.util.stream.Collectors.joining;
+
+import io.sentinelha.cli.client.CommandFailedException;
 import io.sentinelha.cli.client.ProfileLogins;
 import io.sentinelha.cli.client.SupervisorAddresses;
+import io.sentinelha.cli.client.SupervisorClient;
 import io.sentinelha.core.engine.Credentials;
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.status.RemedyCommands;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import picocli.CommandLine.Option;
 
 /** The options of {@code init} that give the proxies a link to a source, and the files for it. */
@@ -19,6 +25,12 @@ final class LinkOptions {
 
   static final String CONFIG = "link.conf";
   static final List<String> FILES = List.of(CONFIG, "source-ca.crt", "source.crt", "source.key");
+
+  /** The secret with the password of the {@link LinkUser}. */
+  static final String PASSWORD = "source-password";
+
+  private static final String ADD_USER = "--add-source-user";
+  private static final String COPY_LOGIN = "--copy-source-login";
 
   @Option(
       names = "--source",
@@ -39,11 +51,26 @@ final class LinkOptions {
       names = "--source-profile",
       paramLabel = "FILE",
       description =
-          "A profile with the link's logins and TLS files for the source. Every machine gets a copy of them.")
+          "A profile with an administrator's logins and the TLS files for the source. The machines"
+              + " get the files, and a login of their own that has only the link's rights.")
   private Optional<Path> profile = Optional.empty();
 
+  @Option(names = ADD_USER, description = "Connect to the source, and create that login there.")
+  private boolean addsUser;
+
+  @Option(
+      names = COPY_LOGIN,
+      description =
+          "Give every machine the profile's own logins instead: for a source that can have no"
+              + " further users, or a profile whose user already has only the link's rights.")
+  private boolean copiesLogin;
+
   boolean isGiven() {
-    return !addresses.isEmpty() || master.isPresent() || profile.isPresent();
+    return !addresses.isEmpty()
+        || master.isPresent()
+        || profile.isPresent()
+        || addsUser
+        || copiesLogin;
   }
 
   /**
@@ -51,13 +78,24 @@ final class LinkOptions {
    *
    * @throws IllegalArgumentException with a message for the operator
    */
-  Map<String, String> files(GroupPlan plan) throws IOException {
+  Map<String, String> files(GroupPlan plan, GroupDirectory directory) throws IOException {
     Map<String, String> files = new LinkedHashMap<>();
     if (!isGiven()) {
       return files;
     }
     check(plan);
     ProfileLogins logins = ProfileLogins.read(profile);
+    Credentials atSentinels = master.isPresent() ? logins.atSupervisors() : Credentials.NONE;
+    Credentials atServers = logins.atServers();
+    if (!copiesLogin && (atSentinels.password().isPresent() || atServers.password().isPresent())) {
+      // It stays the same, so that the installed links keep working during a later run.
+      boolean exists = Files.exists(directory.secretFile(PASSWORD));
+      String password = exists ? directory.secret(PASSWORD) : GroupDirectory.randomSecret();
+      files.put(PASSWORD, password + "\n");
+      LinkUser own = new LinkUser(plan, password);
+      atSentinels = atSentinels.password().isPresent() ? own.login() : atSentinels;
+      atServers = atServers.password().isPresent() ? own.login() : atServers;
+    }
     List<String> lines =
         new ArrayList<>(List.of("# From sentinel init: the link to a standby's source."));
     lines.add((plan.tls() ? "tls-standby-port " : "standby-port ") + GroupPlan.LINK_PORT);
@@ -65,8 +103,8 @@ final class LinkOptions {
         (master.isPresent() ? "source-sentinels " : "source-server ")
             + String.join(",", addresses));
     master.ifPresent(name -> lines.add("source-master " + MachineFiles.quote(name)));
-    master.ifPresent(name -> addLogin(lines, "source-sentinel-", logins.atSupervisors()));
-    addLogin(lines, "source-", logins.atServers());
+    addLogin(lines, "source-sentinel-", atSentinels);
+    addLogin(lines, "source-", atServers);
     lines.add("source-forward yes");
     if (logins.authority().isPresent()) {
       lines.add("source-tls yes");
@@ -78,7 +116,68 @@ final class LinkOptions {
     return files;
   }
 
+  /** The command that the operator must still run, for a link with these {@link #files}. */
+  Optional<String> userCommand(GroupDirectory directory, Map<String, String> files) {
+    if (addsUser || !files.containsKey(PASSWORD)) {
+      return Optional.empty();
+    }
+    List<String> words = new ArrayList<>(List.of("sentinel", "init", directory.root().toString()));
+    words.addAll(List.of(ADD_USER, "--source", String.join(",", addresses)));
+    master.ifPresent(name -> words.addAll(List.of("--source-master", name)));
+    profile.ifPresent(file -> words.addAll(List.of("--source-profile", file.toString())));
+    return Optional.of(words.stream().map(RemedyCommands::quote).collect(joining(" ")));
+  }
+
+  /** Creates the user of the saved link, if the operator has asked for that. Returns a warning. */
+  Optional<String> addUser(GroupPlan plan, GroupDirectory directory, Consumer<String> progress)
+      throws IOException {
+    if (!addsUser || !Files.exists(directory.secretFile(PASSWORD))) {
+      return Optional.empty();
+    }
+    LinkUser user = new LinkUser(plan, directory.secret(PASSWORD));
+    SupervisorClient source =
+        SupervisorClient.ofSource(profile, String.join(",", addresses), false);
+    if (master.isPresent() && source.access().supervisorLogin().password().isPresent()) {
+      user.addToSentinels(source, progress);
+    }
+    try {
+      if (source.access().dataNodeLogin().password().isPresent()) {
+        user.addToServers(source, master, progress);
+      }
+    } catch (CommandFailedException e) {
+      throw new CommandFailedException(
+          e.status(),
+          "at the source, "
+              + e.text()
+              + "\nIts logins come only from the file of --source-profile");
+    }
+    return user.result();
+  }
+
+  /** What the machines get with the saved link that could allow more than the link needs. */
+  static List<String> warnings(GroupDirectory directory) throws IOException {
+    List<String> warnings = new ArrayList<>();
+    if (directory.hasLink()
+        && !Files.exists(directory.secretFile(PASSWORD))
+        && Files.readAllLines(directory.secretFile(CONFIG)).stream()
+            .anyMatch(line -> line.matches("source-(sentinel-)?pass .*"))) {
+      warnings.add(
+          "every machine gets the login of the source's profile. If that is an administrator's,"
+              + " run init with --source and "
+              + ADD_USER);
+    }
+    if (Files.exists(directory.secretFile(FILES.get(3)))) {
+      warnings.add(
+          "every machine gets the key of the source's profile. If the source logs clients in by"
+              + " certificate, name one in the profile that is not an administrator's");
+    }
+    return warnings;
+  }
+
   private void check(GroupPlan plan) {
+    if (addsUser && copiesLogin) {
+      throw new IllegalArgumentException(ADD_USER + " and " + COPY_LOGIN + " exclude each other");
+    }
     if (addresses.isEmpty() || (addresses.size() > 1 && master.isEmpty())) {
       throw new IllegalArgumentException(
           "--source takes one server, or the source's Sentinels together with --source-master");

@@ -6,6 +6,8 @@ import io.sentinelha.core.acl.StandardUser;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** What the operator runs after {@code init}, for the machines whose files it wrote. */
 record NextSteps(
@@ -13,9 +15,15 @@ record NextSteps(
     GroupDirectory directory,
     List<Host> machines,
     boolean hasNewTlsFiles,
-    boolean hasNewLink) {
+    boolean hasNewLink,
+    Optional<String> userCommand) {
 
+  /** The source gets the link's user first, so that a link which is running never lacks it. */
   List<String> installCommands() {
+    return Stream.concat(userCommand.stream(), machineCommands().stream()).toList();
+  }
+
+  private List<String> machineCommands() {
     List<String> commands = new ArrayList<>();
     for (Host host : machines) {
       String source = quote(directory.machine(host).toAbsolutePath().normalize().toString());
@@ -52,10 +60,14 @@ record NextSteps(
   }
 
   void print(PrintWriter out) {
+    if (userCommand.isPresent()) {
+      out.println("\nThe link logs in as a user of its own. First create that at the source:\n");
+      out.println("  " + userCommand.get());
+    }
     if (!machines.isEmpty()) {
       String packages = plan.isBundled() ? "package" : "packages " + plan.server() + "-server and";
       out.println("\nEach machine needs the " + packages + " sentinel-ha. Install the files:\n");
-      installCommands().forEach(command -> out.println("  " + command));
+      machineCommands().forEach(command -> out.println("  " + command));
     }
     out.println("\nThen check the group. Its members need about 15 s to find each other:\n");
     checkCommands().forEach(command -> out.println("  " + command));

@@ -151,6 +151,9 @@ put_configuration() {
 put_link() {
   [ -f link.conf ] || return 0
   put sentinel-ha $etc source-ca.crt source.key source.crt link.conf
+  for file in source-ca.crt source.key source.crt; do
+    grep -qF "$etc/$file" link.conf || rm -f $etc/$file
+  done
   grep -qxF 'include link.conf' $etc/proxy.conf || printf '\ninclude link.conf\n' >>$etc/proxy.conf
 }
 
