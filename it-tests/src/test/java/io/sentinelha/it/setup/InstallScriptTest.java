@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import io.sentinelha.it.CheckedCommand;
 import io.sentinelha.it.Cli;
 import io.sentinelha.it.NamespaceNetwork;
+import io.sentinelha.it.Product;
 import io.sentinelha.it.setup.Machine.Service;
 import io.sentinelha.testkit.SharesCores;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -137,10 +139,43 @@ final class InstallScriptTest {
     assertThat(install("redis/master")).contains("Installed.");
   }
 
+  private void init(String line) throws IOException {
+    Cli.Outcome outcome = Cli.run(groups, ("init " + line).split(" "));
+    assertThat(outcome.status()).as("%s", outcome).isZero();
+  }
+
+  @Test
+  void anInstalledSupervisorGetsAHelloSecretOnlyWhenInitHasChangedIt() throws IOException {
+    String config = "/etc/sentinel-ha/sentinel.conf";
+    init("hellos --server bundled --hosts master,replica,third --no-tls");
+    install("hellos/master");
+    machine.run("sed", "-i", "s/hello-secret .*/hello-secret edited-on-this-machine/", config);
+    machine.run("sh", "-c", "echo 'maxclients 77' >>" + config);
+    machine.forgetRequests();
+
+    install("hellos/master");
+    assertThat(machine.run("cat", config)).contains("edited-on-this-machine");
+    assertThat(Service.values()).noneMatch(machine::isRequested);
+
+    init("hellos --replace-hello-secret trust");
+    machine.addProgram("sentinel", "echo an earlier release >&2; exit 1");
+    assertRefused("hellos/master", "upgrade the package");
+
+    machine.addProgram("sentinel", "exec " + Product.launcher() + " \"$@\"");
+    install("hellos/master");
+    String next = Files.readString(groups.resolve("hellos/secrets/next-hello-secret")).strip();
+    assertThat(machine.run("cat", config))
+        .containsOnlyOnce("hello-secret")
+        .contains(next, "maxclients 77");
+    assertThat(machine.run("stat", "-c", "%a %G", config)).contains("640 sentinel-ha");
+    assertThat(Service.values()).filteredOn(machine::isRequested).containsOnly(Service.SUPERVISOR);
+  }
+
   @Test
   void aPurgeRemovesTheSecretsAndAllowsANewInstallation() throws IOException {
     install("bundled/master");
     assertThat(install("bundled/master")).contains("Already installed");
+    machine.run("sh", "-c", "cd /etc/sentinel-ha && touch link.conf source.key");
 
     // This machine's state directory is a mount point, and /var/log is not its own.
     machine.addProgram("rm", "case $* in */var/l*/sentinel-ha*) ;; *) exec /bin/rm \"$@\" ;; esac");

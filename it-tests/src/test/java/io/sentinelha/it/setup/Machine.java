@@ -143,6 +143,12 @@ public final class Machine implements AutoCloseable {
     return Files.exists(directory.resolve("restart." + service.unit));
   }
 
+  void forgetRequests() throws IOException {
+    for (Service service : Service.values()) {
+      Files.deleteIfExists(directory.resolve("restart." + service.unit));
+    }
+  }
+
   /** Starts a service, or kills and starts it, without waiting for its port. */
   public void start(Service service) throws IOException {
     kill(service);

@@ -241,6 +241,20 @@ final class SecuredMaintenanceTest {
   }
 
   @Test
+  void aMachineIsAddedOnlyWithTheHelloSecretOfTheRunningGroup() throws IOException {
+    group.awaitFormed();
+    String[] add = "init group --hosts 198.18.0.99 --dry-run".split(" ");
+    Path away = Files.move(secret("hello-secret"), secret("away"));
+    try {
+      assertThat(String.join("\n", group.sentinel(add).err())).contains("hellos do not match");
+    } finally {
+      Files.move(away, secret("hello-secret"));
+    }
+
+    succeeds(add);
+  }
+
+  @Test
   void aLocalClientNeedsOnlyAPasswordAndCannotAdminister() throws IOException {
     Machine machine = group.machines().get(1);
     String client = "REDISCLI_AUTH=" + password("default") + " redis-cli -p 7378 ";

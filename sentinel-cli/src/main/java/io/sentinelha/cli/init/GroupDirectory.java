@@ -32,7 +32,8 @@ record GroupDirectory(Path root) {
   private static final List<String> READABLE_FORMATS = List.of("1", "2", "3");
 
   /** A release that ignores one of these secrets would write files that the group rejects. */
-  private static final List<String> SECRETS_OF_FORMAT_3 = List.of(NEXT_AUTHORITY);
+  private static final List<String> SECRETS_OF_FORMAT_3 =
+      List.of(NEXT_AUTHORITY, HelloSecret.CURRENT, HelloSecret.NEXT);
 
   /** The entries that no machine's directory may replace. */
   static final List<String> RESERVED = List.of(PLAN, SECRETS, PROFILE, "ca.crt");
@@ -170,10 +171,16 @@ record GroupDirectory(Path root) {
         Stream.of(StandardUser.values())
             .filter(user -> hasDefaultUser || user != StandardUser.DEFAULT)
             .map(StandardUser::userName);
-    for (String name : Stream.concat(users, Stream.of(ADMIN_TOKEN, VIEW_TOKEN)).toList()) {
-      if (!Files.exists(secretFile(name))) {
-        write(secretFile(name), randomSecret() + "\n");
-      }
+    Stream<String> others = Stream.of(ADMIN_TOKEN, VIEW_TOKEN, HelloSecret.CURRENT);
+    for (String name : Stream.concat(users, others).toList()) {
+      createSecret(name);
+    }
+  }
+
+  /** Keeps one that exists. */
+  void createSecret(String name) throws IOException {
+    if (!Files.exists(secretFile(name))) {
+      write(secretFile(name), randomSecret() + "\n");
     }
   }
 

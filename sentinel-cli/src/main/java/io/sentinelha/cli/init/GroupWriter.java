@@ -47,6 +47,7 @@ record GroupWriter(GroupPlan plan, GroupDirectory directory, Consumer<String> pr
       Path target = directory.machine(host);
       progress.accept("Writing " + target);
       GroupDirectory.createDirectory(target);
+      updateHelloSecret(target);
       if (plan.tls()) {
         authority.copyTrustTo(target);
         if (renewed.contains(host)) {
@@ -67,14 +68,27 @@ record GroupWriter(GroupPlan plan, GroupDirectory directory, Consumer<String> pr
     directory.writePlan(plan);
   }
 
-  /** The script is written again too, because that of an earlier release knows no link. */
-  private void copyLink(Host host) throws IOException {
-    Path machine = directory.machine(host);
-    GroupDirectory.createDirectory(machine);
+  private void updateHelloSecret(Path machine) throws IOException {
+    HelloSecret secret = new HelloSecret(directory);
+    Path config = machine.resolve(MachineFiles.SUPERVISOR_CONFIG);
+    if (secret.exists() && Files.exists(config)) {
+      updateScript(machine);
+      GroupDirectory.write(config, secret.update(Files.readString(config)));
+    }
+  }
+
+  /** That of an earlier release knows neither a link nor a hello secret. */
+  private static void updateScript(Path machine) throws IOException {
     Path script = machine.resolve(MachineFiles.SCRIPT);
     if (Files.exists(script)) {
       GroupDirectory.write(script, MachineFiles.updatedScript(Files.readString(script)));
     }
+  }
+
+  private void copyLink(Host host) throws IOException {
+    Path machine = directory.machine(host);
+    GroupDirectory.createDirectory(machine);
+    updateScript(machine);
     for (String name : LinkOptions.FILES) {
       if (Files.exists(directory.secretFile(name))) {
         GroupDirectory.write(machine.resolve(name), Files.readString(directory.secretFile(name)));

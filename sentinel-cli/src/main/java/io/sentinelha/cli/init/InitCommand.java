@@ -39,7 +39,7 @@ import picocli.CommandLine.Spec;
           + " changed: the command prints what to run.",
       "",
       "A later run adds machines, with the same authority and secrets. It asks the running group"
-          + " for its master, and checks the saved passwords."
+          + " for its master, and checks the saved secrets."
     },
     parameterListHeading = "%n",
     exitCodeListHeading = "%nExit status:%n",
@@ -48,7 +48,7 @@ import picocli.CommandLine.Spec;
       "1:failed; the reason is on standard error",
       "2:invalid command line",
       "4:the running group, or the source, cannot be reached",
-      "7:the running group rejects a saved password, or the source its profile's login"
+      "7:the running group rejects a saved secret, or the source its profile's login"
     },
     footerHeading = "%nExamples:%n",
     footer = {
@@ -169,6 +169,14 @@ public final class InitCommand implements Callable<Integer> {
   private Optional<ReplacementStep> authorityStep = Optional.empty();
 
   @Option(
+      names = HelloSecret.OPTION,
+      paramLabel = "STEP",
+      description =
+          "Replace the secret that authenticates the supervisors' hellos, in the same three runs."
+              + " For a group that has none, trust and finish create the first.")
+  private Optional<ReplacementStep> helloStep = Optional.empty();
+
+  @Option(
       names = "--force",
       description = "Drop the old authority without checking the running group's certificates.")
   private boolean isForced;
@@ -252,6 +260,9 @@ public final class InitCommand implements Callable<Integer> {
         authority.reminder().ifPresent(warnings::add);
       }
     }
+    if (helloStep.isEmpty()) {
+      new HelloSecret(directory).reminder().ifPresent(warnings::add);
+    }
     boolean reloads = saved.isPresent() && (renews || authorityStep.isPresent());
     print(
         new NextSteps(
@@ -271,6 +282,7 @@ public final class InitCommand implements Callable<Integer> {
       throws IOException, GeneralSecurityException {
     Map<Replacement, ReplacementStep> steps = new LinkedHashMap<>();
     authorityStep.ifPresent(step -> steps.put(new AuthorityReplacement(plan, directory), step));
+    helloStep.ifPresent(step -> steps.put(new HelloSecret(directory), step));
     for (Map.Entry<Replacement, ReplacementStep> step : steps.entrySet()) {
       Replacement replacement = step.getKey();
       if (isNew || renews || !hosts.isEmpty() || linkOptions.isGiven()) {

@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
 record MachineFiles(GroupPlan plan, GroupDirectory directory, Host host, Host master) {
 
   static final String SCRIPT = "install.sh";
+  static final String SUPERVISOR_CONFIG = "sentinel.conf";
 
   private static final String HOOKS = "hooks.conf";
   private static final String HOOK_PROFILE = "hooks.profile";
@@ -30,7 +31,7 @@ record MachineFiles(GroupPlan plan, GroupDirectory directory, Host host, Host ma
   Map<String, String> all() throws IOException, NoSuchAlgorithmException {
     Map<String, String> files = new LinkedHashMap<>();
     files.put(plan.server().configName(), text(server()));
-    files.put("sentinel.conf", text(supervisor()));
+    files.put(SUPERVISOR_CONFIG, text(supervisor()));
     if (plan.proxy()) {
       files.put("proxy.conf", text(proxy()));
     }
@@ -120,6 +121,11 @@ record MachineFiles(GroupPlan plan, GroupDirectory directory, Host host, Host ma
     lines.add(setting("write-safety") + " " + plan.level());
     if (directory.hasLink()) {
       lines.add(setting("standby-link") + " " + GroupPlan.LINK_ADDRESS);
+    }
+    HelloSecret hellos = new HelloSecret(directory);
+    if (hellos.exists()) {
+      lines.add("");
+      lines.addAll(hellos.lines());
     }
     return lines;
   }

@@ -104,6 +104,11 @@ record NextSteps(
               + ", with the password in "
               + directory.secretFile(user));
     }
+    HelloSecret hellos = new HelloSecret(directory);
+    if (!hellos.exists()) {
+      out.println("\nThis group does not authenticate its hellos. To turn that on, run:\n");
+      out.println("  " + hellos.command(ReplacementStep.TRUST));
+    }
     out.println(
         "\nKeep " + directory.root() + " safe: it has all secrets, and adds further machines.");
   }

@@ -6,14 +6,19 @@ import io.sentinelha.cli.client.Access;
 import io.sentinelha.cli.client.CommandFailedException;
 import io.sentinelha.cli.client.Connection;
 import io.sentinelha.cli.client.NodeConnection;
+import io.sentinelha.cli.client.Poll;
 import io.sentinelha.cli.client.SupervisorClient;
 import io.sentinelha.core.acl.StandardUser;
 import io.sentinelha.core.engine.Credentials;
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.HelloMessage;
+import io.sentinelha.core.hello.HelloAuth;
+import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
 import io.sentinelha.resp.net.TlsFiles;
 import java.io.IOException;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
 import java.time.Duration;
@@ -28,7 +33,7 @@ record RunningGroup(GroupPlan plan, GroupDirectory directory) {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
-  /** Also checks the passwords, so that no retired one is copied to the new machine. */
+  /** Also checks the secrets, so that no retired one is copied to the new machine. */
   Host master() throws IOException {
     SupervisorClient supervisor = SupervisorClient.ofProfile(directory.profile());
     try {
@@ -45,6 +50,7 @@ record RunningGroup(GroupPlan plan, GroupDirectory directory) {
           requirePassword(supervisor.access(), node, user);
         }
       }
+      requireHelloSecret(supervisor.access(), node);
       return master;
     } catch (CommandFailedException e) {
       if (e.status() != CommandFailedException.UNREACHABLE) {
@@ -96,6 +102,34 @@ record RunningGroup(GroupPlan plan, GroupDirectory directory) {
           CommandFailedException.UNREACHABLE,
           "nothing was changed: cannot check the certificate of %s. Start what is down, or add --force, and install the files there before it starts"
               .formatted(String.join(", ", unreachable)));
+    }
+  }
+
+  /** No supervisor shows its secret, so this listens to the hellos on the master. */
+  private void requireHelloSecret(Access access, Endpoint node) throws IOException {
+    HelloAuth saved = new HelloSecret(directory).settings();
+    Access admin = Access.of(access.tls(), login(StandardUser.ADMIN));
+    boolean hasHeardOthers = false;
+    try (Connection master = admin.open(node, TIMEOUT)) {
+      master.call("SUBSCRIBE", HelloMessage.CHANNEL);
+      for (Poll poll = Poll.every(Duration.ZERO).atMost(TIMEOUT); !poll.isOver(); ) {
+        List<RespValue> message = RespClient.elements(master.receive((int) TIMEOUT.toMillis()));
+        if (saved.agreesWith(RespClient.text(message.get(message.size() - 1)))) {
+          return;
+        }
+        hasHeardOthers = true;
+      }
+    } catch (SocketTimeoutException e) {
+      // Silence shows no disagreement.
+    } catch (IOException e) {
+      throw NodeConnection.unreachable(node, e);
+    }
+    if (hasHeardOthers) {
+      throw new CommandFailedException(
+          CommandFailedException.ACCESS_DENIED,
+          ("the group's hellos do not match %s, so a new supervisor could not join. Put the secret"
+                  + " of the running supervisors there, or delete that file if they have none")
+              .formatted(directory.secretFile(HelloSecret.CURRENT)));
     }
   }
 

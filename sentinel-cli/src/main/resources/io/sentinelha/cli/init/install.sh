@@ -1,13 +1,14 @@
 #!/bin/sh
 # Installs the files of this directory on its machine, and starts the services. Run it as root,
 # after installing the Debian packages. It changes nothing unless all checks pass. It can be run
-# again: once it has succeeded, it only replaces the certificates and the link.
+# again: once it has succeeded, it only replaces the certificates, the link and the hello secret.
 set -eu
 # SETTINGS
 cd "$(dirname "$0")"
 etc=/etc/sentinel-ha
 migration=/opt/sentinel-ha/docs/migration.md
 logins_and_role='^[[:space:]]*(user|aclfile|requirepass|replicaof|slaveof)[[:space:]]'
+hello_lines='^[[:space:]]*sentinel[[:space:]]+hello-(secret|auth)[[:space:]]'
 umask 077
 
 fail() {
@@ -157,6 +158,32 @@ put_link() {
   grep -qxF 'include link.conf' $etc/proxy.conf || printf '\ninclude link.conf\n' >>$etc/proxy.conf
 }
 
+# The checksum shows a later run whether init has changed the hello secret. Until it has, an edit
+# on this machine stays.
+hello_checksum() {
+  grep -aE "$hello_lines" sentinel.conf | sha256sum
+}
+
+mark_installed() {
+  { echo "$marker" && hello_checksum; } >$etc/installed.new
+  mv -f $etc/installed.new $etc/installed
+}
+
+update_hello_secret() {
+  if ! grep -Eq "$hello_lines" sentinel.conf || grep -qxF "$(hello_checksum)" $etc/installed; then return; fi
+  new=$etc/sentinel.conf.new
+  cp -p $etc/sentinel.conf $new
+  { grep -aEiv "$hello_lines" $etc/sentinel.conf && grep -aE "$hello_lines" sentinel.conf; } >$new
+  if ! sentinel check-config --elsewhere $new >/dev/null; then
+    rm $new
+    fail "the supervisor could not start with a hello secret: upgrade the package sentinel-ha, or correct the error above"
+  fi
+  mv -f $new $etc/sentinel.conf
+  echo "Restarting sentinel-ha for its hello secret"
+  systemctl restart sentinel-ha || fail "sentinel-ha did not start: see 'journalctl -u sentinel-ha', and then run this again"
+  mark_installed
+}
+
 conf=/etc/$server/$server.conf server_unit=$server-server
 if [ $server = bundled ]; then conf=$etc/server.conf server_unit=sentinel-ha-server; fi
 # systemd applies drop-ins in the order of their names, so the operator's own win over this one.
@@ -164,6 +191,7 @@ hooks=/etc/systemd/system/$server_unit.service.d/00-sentinel-ha.conf
 [ "$(id -u)" = 0 ] || fail "run this as root"
 [ -d $etc ] || fail "$etc is missing: install the package sentinel-ha first"
 if is_installed $etc/installed && is_installed $etc/sentinel.conf; then
+  update_hello_secret
   put_certificates
   if [ -f link.conf ] && ! cmp -s link.conf $etc/link.conf; then restart=yes; else restart=; fi
   put_link
@@ -171,7 +199,7 @@ if is_installed $etc/installed && is_installed $etc/sentinel.conf; then
     echo "Restarting sentinel-ha-proxy for its new link"
     systemctl restart sentinel-ha-proxy || fail "sentinel-ha-proxy did not start: see 'journalctl -u sentinel-ha-proxy'"
   fi
-  echo "Already installed: replaced only the certificates and the link, if there are any. Delete $PWD, which holds secrets."
+  echo "Already installed: replaced only the certificates, the link and the hello secret, if there are any. Delete $PWD, which holds secrets."
   exit 0
 fi
 check_services
@@ -195,5 +223,5 @@ if [ -f hooks.conf ]; then
   (umask 022 && install -D -m 644 hooks.conf $hooks)
   systemctl daemon-reload
 fi
-echo "$marker" >$etc/installed
+mark_installed
 echo "Installed. Delete $PWD, which holds secrets."

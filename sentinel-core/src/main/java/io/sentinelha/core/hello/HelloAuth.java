@@ -24,4 +24,11 @@ public record HelloAuth(List<Secret> secrets, boolean isRequired) {
   public boolean signs() {
     return !secrets.isEmpty();
   }
+
+  /** Whether a message's sender has compatible settings. It does not check the message's age. */
+  public boolean agreesWith(String message) {
+    return SignedHello.parse(message).isPresent()
+        ? new HelloSigner(this).isValid(message)
+        : !isRequired;
+  }
 }

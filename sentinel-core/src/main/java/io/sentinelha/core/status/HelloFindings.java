@@ -49,7 +49,8 @@ public final class HelloFindings {
                     + " and restart one at a time"
                 : "add the same random 'sentinel hello-secret' and 'sentinel hello-auth optional'"
                     + " to every supervisor, and restart one at a time; then do so without the"
-                    + " second line. Beside a redis-sentinel, deny applications the channel"
+                    + " second line. After init, use its --replace-hello-secret."
+                    + " Beside a redis-sentinel, deny applications the channel"
                     + " __sentinel__:hello instead"));
   }
 }
