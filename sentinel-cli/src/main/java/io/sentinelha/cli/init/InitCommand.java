@@ -178,7 +178,8 @@ public final class InitCommand implements Callable<Integer> {
 
   @Option(
       names = "--force",
-      description = "Drop the old authority without checking the running group's certificates.")
+      description =
+          "With --replace-authority finish: do not check the running group's certificates.")
   private boolean isForced;
 
   @Mixin private LinkOptions linkOptions = new LinkOptions();

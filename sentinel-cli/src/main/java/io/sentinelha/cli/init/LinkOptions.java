@@ -55,14 +55,16 @@ final class LinkOptions {
               + " get the files, and a login of their own that has only the link's rights.")
   private Optional<Path> profile = Optional.empty();
 
-  @Option(names = ADD_USER, description = "Connect to the source, and create that login there.")
+  @Option(
+      names = ADD_USER,
+      description = "With --source: connect to the source, and create the link's user there.")
   private boolean addsUser;
 
   @Option(
       names = COPY_LOGIN,
       description =
-          "Give every machine the profile's own logins instead: for a source that can have no"
-              + " further users, or a profile whose user already has only the link's rights.")
+          "Give the link the logins of --source-profile: for a source that can have no further"
+              + " users, or a profile whose user already has only the link's rights.")
   private boolean copiesLogin;
 
   boolean isGiven() {

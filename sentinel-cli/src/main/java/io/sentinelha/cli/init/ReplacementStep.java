@@ -15,7 +15,11 @@ enum ReplacementStep {
   FINISH;
 
   ReplacementStep next() {
-    return values()[(ordinal() + 1) % values().length];
+    return switch (this) {
+      case TRUST -> SWITCH;
+      case SWITCH -> FINISH;
+      case FINISH -> TRUST;
+    };
   }
 
   @Override
