@@ -3,6 +3,7 @@ package io.sentinelha.cli.init;
 import static java.util.stream.Collectors.joining;
 
 import io.sentinelha.cli.client.CommandFailedException;
+import io.sentinelha.cli.client.GroupAddresses;
 import io.sentinelha.cli.client.ProfileLogins;
 import io.sentinelha.cli.client.SupervisorAddresses;
 import io.sentinelha.cli.client.SupervisorClient;
@@ -137,14 +138,20 @@ final class LinkOptions {
       return Optional.empty();
     }
     LinkUser user = new LinkUser(plan, directory.secret(PASSWORD));
-    SupervisorClient source =
-        SupervisorClient.ofSource(profile, String.join(",", addresses), false);
+    SupervisorClient source = SupervisorClient.ofSource(profile, String.join(",", addresses), true);
+    // The link uses these addresses, whichever the profile lists.
+    List<Endpoint> named =
+        addresses.stream().flatMap(a -> SupervisorAddresses.parse(a).stream()).toList();
     if (master.isPresent() && source.access().supervisorLogin().password().isPresent()) {
-      user.addToSentinels(source, progress);
+      user.addToSentinels(named.stream().map(source::at).toList(), progress);
     }
     try {
       if (source.access().dataNodeLogin().password().isPresent()) {
-        user.addToServers(source, master, progress);
+        if (master.isPresent()) {
+          user.addToGroup(new GroupAddresses(source, master.get()), progress);
+        } else {
+          user.addToLoneServer(source.at(named.get(0)), progress);
+        }
       }
     } catch (CommandFailedException e) {
       throw new CommandFailedException(

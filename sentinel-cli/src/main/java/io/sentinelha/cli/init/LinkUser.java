@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** The user as whom a group's link logs in at its source. It has only the rights that it needs. */
 final class LinkUser {
@@ -48,8 +49,8 @@ final class LinkUser {
   }
 
   /** A Sentinel saves it in its aclfile, or else in its own file. */
-  void addToSentinels(SupervisorClient source, Consumer<String> progress) {
-    for (SupervisorClient sentinel : source.named()) {
+  void addToSentinels(List<SupervisorClient> sentinels, Consumer<String> progress) {
+    for (SupervisorClient sentinel : sentinels) {
       try (NodeConnection connection = sentinel.openAsNode()) {
         define(connection, ON_SENTINELS);
         try {
@@ -67,21 +68,20 @@ final class LinkUser {
     }
   }
 
-  /**
-   * Also to the replicas, which the link copies, and which a failover may promote.
-   *
-   * @param master its name at the Sentinels; empty for a lone server
-   */
-  void addToServers(SupervisorClient source, Optional<String> master, Consumer<String> progress) {
-    Optional<GroupAddresses> group = master.map(one -> new GroupAddresses(source, one));
-    boolean isSupervised = group.flatMap(GroupAddresses::status).isPresent();
-    Endpoint first = group.map(GroupAddresses::master).orElseGet(source::endpoint);
-    List<Endpoint> attached = addToServer(source, first, isSupervised, progress);
-    for (Endpoint node : group.map(GroupAddresses::nodes).orElse(attached)) {
-      if (!node.equals(first) && node.isReachable()) {
-        var unused = addToServer(source, node, isSupervised, progress);
-      }
-    }
+  /** Also to the replicas, which the link copies, and which a failover may promote. */
+  void addToGroup(GroupAddresses group, Consumer<String> progress) {
+    boolean isSupervised = group.status().isPresent();
+    Stream.concat(Stream.of(group.master()), group.nodes().stream())
+        .distinct()
+        .filter(Endpoint::isReachable)
+        .forEach(node -> addToServer(group.supervisor(), node, isSupervised, progress));
+  }
+
+  /** Also to its replicas. */
+  void addToLoneServer(SupervisorClient server, Consumer<String> progress) {
+    addToServer(server, server.endpoint(), false, progress).stream()
+        .filter(Endpoint::isReachable)
+        .forEach(replica -> addToServer(server, replica, false, progress));
   }
 
   /**
