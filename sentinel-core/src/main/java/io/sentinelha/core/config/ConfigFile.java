@@ -28,7 +28,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -67,7 +66,7 @@ public final class ConfigFile {
   private final VoteFile votes;
   private final boolean hasRecoveredVotes;
   private final boolean isStateFileOutdated;
-  private final Map<String, Endpoint> undecidedLines;
+  private final MonitorLines monitorLines;
 
   private List<String> lines;
   private Map<String, List<String>> lastGood;
@@ -101,7 +100,7 @@ public final class ConfigFile {
     this.helloAuth = loaded.result().state.helloAuth();
     this.hasRecoveredVotes = !config.state().equals(read.state());
     this.lines = loaded.lines();
-    this.undecidedLines = new ConcurrentHashMap<>(loaded.result().changedLines);
+    this.monitorLines = new MonitorLines(loaded.result().changedLines);
     ExpandedConfig expansion = sources.expand(lines);
     this.lastGood = serverLines(lines, expansion.statements());
     ParsedConfig configured = DirectiveInterpreter.interpret(expansion, Set.of());
@@ -304,12 +303,12 @@ public final class ConfigFile {
    * stays until the servers show which of the two is newer. Thread-safe.
    */
   public Map<String, Endpoint> undecidedLines() {
-    return Map.copyOf(undecidedLines);
+    return monitorLines.undecided();
   }
 
   /** From the next save on, this master's line counts as unchanged. Thread-safe. */
   public void lineDecided(String master) {
-    undecidedLines.remove(master);
+    monitorLines.decided(master);
   }
 
   /** The directory of a bind-mounted file belongs to the container, and is lost with it. */
@@ -403,6 +402,9 @@ public final class ConfigFile {
     Path file = sources.file();
     state.primaries().forEach(master -> known.add(master.name()));
     ConfigSnapshot now = new ConfigSnapshot(state, server);
+    if (sources.isReadOnly() && sources.hasFile()) {
+      noteEditsOfReadOnlyFile(file, now);
+    }
     List<String> current = sources.isReadOnly() ? lines : currentLines(file);
     Set<Integer> broken = Set.of(); // Unchanged lines were validated when read or written.
     ConfigSnapshot inFile = written;
@@ -454,9 +456,22 @@ public final class ConfigFile {
 
   /** The differences from the configuration, and what the next start needs to judge an edit. */
   private StateFileContent toStore(StateFileContent differences, DurableState state) {
-    return SupersededState.withUndecidedLines(
-        sources.isReadOnly() ? KnownNodes.addTo(differences, state) : differences,
-        undecidedLines.keySet());
+    return monitorLines.recordIn(
+        sources.isReadOnly() ? KnownNodes.addTo(differences, state) : differences);
+  }
+
+  private void noteEditsOfReadOnlyFile(Path file, ConfigSnapshot now) {
+    try {
+      List<String> current = sources.files().readLines(file);
+      if (current.equals(lines)) {
+        monitorLines.forgetEdits();
+      } else if (!current.isEmpty()) {
+        ParsedConfig edited = DirectiveInterpreter.interpret(sources.expand(current), Set.of());
+        monitorLines.noteEdits(ConfigSnapshot.of(edited), running, now);
+      }
+    } catch (IOException e) {
+      LOG.debug("cannot read {} for edits: {}", file, IoReason.of(e)); // The save does not need it.
+    }
   }
 
   /** The invalid lines, and the options that an invalid {@code monitor} line leaves without use. */

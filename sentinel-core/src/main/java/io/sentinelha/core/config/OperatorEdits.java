@@ -6,6 +6,7 @@ import io.sentinelha.core.config.directives.Directive.Scope;
 import io.sentinelha.core.config.directives.Directives;
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.DurableState.Primary;
+import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.SavedRole;
 import io.sentinelha.resp.lines.InvalidValueException;
 import java.nio.file.Path;
@@ -64,17 +65,21 @@ record OperatorEdits(Set<Slot> slots) {
   }
 
   /**
-   * Drops the edits that change nothing. An address that is a replica's is also dropped: templates
-   * name the first master, whatever failovers have happened since.
+   * Drops the edits that change nothing. An address that is a known node's is also dropped:
+   * templates name the first master, whatever failovers have happened since.
    */
   OperatorEdits effective(ConfigSnapshot file, ConfigSnapshot running) {
     Set<Slot> left = new HashSet<>(slots);
     left.retainAll(file.differences(running));
     for (Primary master : running.state().primaries()) {
-      if (file.master(master.name())
-          .filter(edited -> master.replicas().contains(edited.address()))
-          .isPresent()) {
-        left.remove(new Slot(ConfigSnapshot.ADDRESS, master.name()));
+      Slot address = new Slot(ConfigSnapshot.ADDRESS, master.name());
+      List<Endpoint> nodes = new ArrayList<>(master.replicas());
+      nodes.add(master.address());
+      if (left.contains(address)
+          && file.master(master.name())
+              .flatMap(edited -> SameServer.among(nodes, edited.address()))
+              .isPresent()) {
+        left.remove(address);
       }
     }
     return new OperatorEdits(left);

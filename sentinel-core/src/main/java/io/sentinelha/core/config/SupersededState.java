@@ -1,20 +1,20 @@
 package io.sentinelha.core.config;
 
+import static io.sentinelha.core.config.MonitorLines.arguments;
+import static io.sentinelha.core.config.MonitorLines.moved;
+
 import io.sentinelha.core.config.StateFileContent.Replacement;
 import io.sentinelha.core.config.directives.Directive;
 import io.sentinelha.core.config.directives.Directives;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.SavedRole;
 import io.sentinelha.quorum.view.View;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Removes from a state file what belongs to a {@code monitor} address or a {@code requirepass} that
@@ -27,6 +27,7 @@ final class SupersededState {
 
   private final ParsedConfig configured;
   private final Origin origin;
+  private final List<Problem> problems = new ArrayList<>();
   private final Map<String, Replacement> server;
   private final Map<String, Map<String, Replacement>> masters;
   private final Map<String, View> views;
@@ -46,11 +47,14 @@ final class SupersededState {
    *
    * @param name the state file's path, for messages
    * @param configured the configuration without the state file; it receives the warnings
+   * @param problems receives the errors
    */
-  static StateFileContent remove(StateFileContent saved, String name, ParsedConfig configured) {
+  static StateFileContent remove(
+      StateFileContent saved, String name, ParsedConfig configured, List<Problem> problems) {
     SupersededState state = new SupersededState(saved, name, configured);
     saved.masters().forEach(state::checkAddress);
     saved.requirePassHash().ifPresent(state::checkPassword);
+    problems.addAll(state.problems);
     return new StateFileContent(
         state.server,
         saved.sentinel(),
@@ -70,21 +74,33 @@ final class SupersededState {
     if (names(monitor.over(), arguments(line.address))) {
       return;
     }
-    Optional<Endpoint> savedMaster = find(monitor.value(), line.address);
-    Optional<Endpoint> savedReplica =
-        Optional.ofNullable(saved.get("known-replica"))
-            .flatMap(replicas -> find(replicas.value(), line.address));
-    if (savedMaster.isEmpty() && savedReplica.isEmpty()) {
-      dropGroup(name, saved, monitor, line.address);
+    List<Endpoint> nodes = new ArrayList<>(addresses(monitor));
+    nodes.addAll(addresses(saved.get("known-replica")));
+    Optional<Endpoint> named = SameServer.among(nodes, line.address);
+    if (named.isEmpty()) {
+      if (SameServer.cannotTell(nodes, line.address)) {
+        problems.add(unresolved(name, line.address));
+      } else {
+        dropGroup(name, saved, monitor, line.address);
+      }
       return;
     }
     // A playbook that notes the master of the day makes the same edit as an operator who moves it.
     Map<String, Replacement> kept = new LinkedHashMap<>(saved);
     kept.put(Directive.MONITOR, overLine(monitor, line));
     masters.put(name, kept);
-    if (savedMaster.isEmpty()) {
-      configured.changedLines.put(name, savedReplica.orElseThrow());
+    if (!addresses(monitor).contains(named.get())) {
+      configured.changedLines.put(name, named.get());
     }
+  }
+
+  /** A guess would send clients to a stale master, or a clone's clients to the original. */
+  private Problem unresolved(String name, Endpoint line) {
+    String rule =
+        "was changed to a host name that does not resolve, and may or may not mean a saved node."
+            + " Start again when it resolves, or delete this state file to forget those nodes";
+    return new Problem(
+        origin, Directive.MONITOR, Optional.of(name), rule, Optional.of(line.host()));
   }
 
   /** The saved master, as if it had been saved over the present line. */
@@ -97,24 +113,6 @@ final class SupersededState {
         MasterDraft.render(
             Directives.master(Directive.MONITOR).orElseThrow(), line.build(ParsedConfig.NO_ID));
     return new Replacement(moved(lines, monitor.value().get(0)), lines);
-  }
-
-  /**
-   * Lets the next start find the lines of these masters changed again, because the servers have yet
-   * to show what the change means.
-   */
-  static StateFileContent withUndecidedLines(StateFileContent stateFile, Set<String> undecided) {
-    Map<String, Map<String, Replacement>> masters = new LinkedHashMap<>(stateFile.masters());
-    for (String name : undecided) {
-      Map<String, Replacement> values = new LinkedHashMap<>(masters.getOrDefault(name, Map.of()));
-      Replacement monitor = values.get(Directive.MONITOR);
-      if (monitor != null) {
-        List<List<String>> over = moved(monitor.over(), monitor.value().get(0));
-        values.put(Directive.MONITOR, new Replacement(monitor.value(), over));
-        masters.put(name, values);
-      }
-    }
-    return stateFile.withMasters(masters);
   }
 
   /** The line names a server that was never a node of the group, as on a cloned machine. */
@@ -140,46 +138,18 @@ final class SupersededState {
             + " since the last start, so the saved master, replicas and peers are dropped");
   }
 
-  /**
-   * The node in these lines that an address means. A template may use names for saved addresses.
-   */
-  private static Optional<Endpoint> find(List<List<String>> lines, Endpoint address) {
-    List<String> hosts =
-        lines.stream()
-            .filter(line -> line.size() >= 2 && line.get(1).equals(arguments(address).get(1)))
-            .map(line -> line.get(0))
+  /** The overlay reports a line that is invalid. */
+  private static List<Endpoint> addresses(@Nullable Replacement saved) {
+    return (saved == null ? List.<List<String>>of() : saved.value())
+        .stream()
+            .filter(line -> line.size() >= 2 && line.get(1).matches("\\d{1,5}"))
+            .filter(line -> Integer.parseInt(line.get(1)) <= 65_535)
+            .map(line -> new Endpoint(line.get(0), Integer.parseInt(line.get(1))))
             .toList();
-    if (hosts.contains(address.host())) {
-      return Optional.of(address);
-    }
-    Set<InetAddress> places = hosts.isEmpty() ? Set.of() : resolve(address.host());
-    return hosts.stream()
-        .filter(host -> !Collections.disjoint(places, resolve(host)))
-        .map(host -> new Endpoint(host, address.port()))
-        .findFirst();
-  }
-
-  private static Set<InetAddress> resolve(String host) {
-    try {
-      return Set.copyOf(List.of(InetAddress.getAllByName(host)));
-    } catch (UnknownHostException e) {
-      return Set.of(); // It then matches only its own spelling.
-    }
-  }
-
-  private static List<String> arguments(Endpoint address) {
-    return List.of(address.host(), Integer.toString(address.port()));
   }
 
   private static boolean names(List<List<String>> lines, List<String> address) {
     return lines.stream().anyMatch(line -> line.size() >= 2 && line.subList(0, 2).equals(address));
-  }
-
-  /** The same lines with another address, so that the quorum is merged as usual. */
-  private static List<List<String>> moved(List<List<String>> lines, List<String> address) {
-    return lines.stream()
-        .map(line -> line.size() == 3 ? List.of(address.get(0), address.get(1), line.get(2)) : line)
-        .toList();
   }
 
   /** A deleted {@code requirepass} opens nothing, and a configured user overrides it anyway. */

@@ -128,6 +128,15 @@ class OperatorEditsTest {
   }
 
   @Test
+  void aTemplateThatNamesTheMasterByItsHostNameKeepsALaterFailover() throws Exception {
+    home.with(MAIN, "sentinel monitor orders localhost 1 2\n");
+
+    Primary orders = orders(save(state -> StateChanges.failOver(state, "orders", REPLICA, 4)));
+
+    assertThat(orders).isEqualTo(orders(running));
+  }
+
+  @Test
   void aTemplateWithAFixedIdGetsTheKnownNodesBack() throws Exception {
     assertThat(saveAfter("sentinel myid " + ID + "\n" + ORDERS)).isEqualTo(running);
   }

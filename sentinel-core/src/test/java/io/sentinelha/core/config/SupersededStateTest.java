@@ -4,6 +4,7 @@ import static io.sentinelha.core.config.ConfigDirectory.ID;
 import static io.sentinelha.core.config.ConfigDirectory.MAIN;
 import static io.sentinelha.core.config.ConfigDirectory.ORDERS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.DurableState.Peer;
@@ -98,6 +99,47 @@ class SupersededStateTest {
 
     assertThat(file.config().state().primaries()).isEqualTo(saved.primaries());
     assertThat(file.undecidedLines()).isEqualTo(Map.of("orders", node(3)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"127.0.0.1", "localhost"})
+  void aLineThatNamedTheRunningMasterIsNoChangeAfterThatServerHasLeft(String host)
+      throws Exception {
+    DurableState saved = saveGroup(true);
+    ConfigFile running = start(ORDERS);
+    String edited = "sentinel monitor orders " + host + " 2 2\n";
+    new ConfigDirectory(folder).with(MAIN, edited);
+    DurableState moved = StateChanges.failOver(saved, "orders", node(3), 5);
+    assertThat(running.save(moved).isSaved()).isTrue();
+    DurableState reset =
+        StateChanges.change(
+            moved,
+            "orders",
+            p ->
+                new Primary(
+                    p.name(),
+                    p.address(),
+                    p.configEpoch(),
+                    p.leaderEpoch(),
+                    p.settings(),
+                    List.of(node(1)),
+                    p.peers()));
+    assertThat(running.save(reset).isSaved()).isTrue();
+
+    ConfigFile file = start(edited);
+
+    assertThat(file.config().state().primaries()).isEqualTo(reset.primaries());
+    assertThat(file.undecidedLines()).isEmpty();
+  }
+
+  @Test
+  void aChangedNameThatDoesNotResolvePreventsTheStartAndKeepsTheState() throws Exception {
+    DurableState saved = saveGroup(true);
+
+    assertThatThrownBy(() -> start("sentinel monitor orders redis.invalid 3 2\n"))
+        .hasMessageContaining("does not resolve");
+
+    assertThat(start(ORDERS).config().state()).isEqualTo(saved);
   }
 
   @Test

@@ -33,18 +33,21 @@ final class ChangedLineTest extends StockScenario {
   }
 
   @Test
-  void aNodeThatDoesNotAnswerIsDemotedWhenItReturns() {
+  void aPromotedNodeThatAnswersLateNeitherWinsNorIsErased() {
     SimulatedDataServer saved = startAndStopSupervisors(SETTINGS);
     SimulatedDataServer named = world.data(3);
-    named.kill();
+    named.promoteByHand();
+    named.write(world.newWrite());
+    named.pause();
     restartAll(named);
-    world.run(3_000);
+    world.run(5_000);
 
-    named.forgetMaster();
-    named.restart();
+    named.resume();
+    world.run(30_000);
 
-    world.runUntil("it is a replica", named::isLinked, 15_000);
-    assertThat(world.allAgreeOn(saved)).isTrue();
+    assertThat(named.isMaster()).isTrue();
+    assertThat(world.supervisor(1).addressOf(MASTER)).contains(saved.address);
+    assertThat(status()).contains("left-alone");
   }
 
   @ParameterizedTest

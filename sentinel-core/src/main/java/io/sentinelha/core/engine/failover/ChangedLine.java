@@ -14,10 +14,10 @@ import java.util.Optional;
  * operator may have promoted that node, or a playbook may have noted it before a later failover.
  *
  * <ul>
- *   <li>If the node is a replica or does not answer, the saved master stays.
+ *   <li>If the node is a replica, or has not answered in time, the saved master stays.
  *   <li>If it has taken over from the saved master, that master counts as down. The election that
  *       follows keeps one edited file from overruling the other supervisors.
- *   <li>If it is a master and nothing shows which is newer, it is left alone.
+ *   <li>If it is a master and nothing shows which is newer, or it answers late, it is left alone.
  * </ul>
  */
 public record ChangedLine(EngineContext ctx, MonitoredMaster master) {
@@ -59,7 +59,7 @@ public record ChangedLine(EngineContext ctx, MonitoredMaster master) {
     if (isMaster(node)) {
       return !hasTakenOver(node) && hasNothingToLose(node);
     }
-    return node.info().isReplica() || node.isDown();
+    return node.info().isReplica();
   }
 
   private boolean hasNothingToLose(DataNode node) {
@@ -75,6 +75,9 @@ public record ChangedLine(EngineContext ctx, MonitoredMaster master) {
     }
     if (saved.info().isReplica()) {
       return master.topology.upstream(saved).filter(source -> source == node).isPresent();
+    }
+    if (node.health.lastDownAt != EngineTime.NEVER) {
+      return false; // Clients have been sent to the saved master meanwhile.
     }
     if (saved.data().history().isPresent()) {
       return saved.data().continuesIn(node.data());

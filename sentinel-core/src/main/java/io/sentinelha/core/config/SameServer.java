@@ -1,0 +1,42 @@
+package io.sentinelha.core.config;
+
+import io.sentinelha.core.engine.Endpoint;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Recognizes a known node in an edited {@code monitor} line. A template may use a host name for a
+ * node that is known by its address, so this blocks for a lookup if the spellings differ.
+ */
+final class SameServer {
+
+  private SameServer() {}
+
+  static Optional<Endpoint> among(List<Endpoint> nodes, Endpoint address) {
+    if (nodes.contains(address)) {
+      return Optional.of(address);
+    }
+    return nodes.stream()
+        .filter(node -> node.port() == address.port())
+        .filter(node -> !Collections.disjoint(resolve(address), resolve(node)))
+        .findFirst();
+  }
+
+  /** Whether a failed lookup may be all that hides one of the nodes. */
+  static boolean cannotTell(List<Endpoint> nodes, Endpoint address) {
+    return nodes.stream().anyMatch(node -> node.port() == address.port())
+        && resolve(address).isEmpty();
+  }
+
+  private static Set<InetAddress> resolve(Endpoint address) {
+    try {
+      return Set.copyOf(List.of(InetAddress.getAllByName(address.host())));
+    } catch (UnknownHostException e) {
+      return Set.of();
+    }
+  }
+}
