@@ -10,6 +10,7 @@ import io.sentinelha.core.link.LettuceLinks;
 import io.sentinelha.core.status.NodeConfig;
 import io.sentinelha.core.status.Observations;
 import io.sentinelha.core.status.Precheck;
+import io.sentinelha.core.status.PromotionChecks;
 import io.sentinelha.core.status.RemedyCommands;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
@@ -39,7 +40,8 @@ record NodeProbe(LettuceLinks links, Executor engineThread) {
     RemedyCommands commands =
         new RemedyCommands(primary.name(), primary.settings().auth(), observed);
     return all(nodes.stream().map(node -> read(node, observed)).toList())
-        .thenApplyAsync(configs -> Precheck.of(primary.settings(), commands, master, configs));
+        .thenApplyAsync(
+            configs -> PromotionChecks.of(primary.settings(), commands, master, configs));
   }
 
   private CompletableFuture<NodeConfig> read(NodeView node, Observations observed) {

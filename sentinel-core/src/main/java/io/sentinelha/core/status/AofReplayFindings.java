@@ -30,9 +30,7 @@ final class AofReplayFindings {
                 hasFile ? "" : "if appendonly is turned on, ",
                 affected.stream().map(node -> node.address().toString()).collect(joining(", ")),
                 hasFile ? "would lose" : "will lose");
-    Finding finding =
-        FindingCode.AOF_DEFAULT_USER.of(
-            losesWrites ? Finding.Severity.WARNING : Finding.Severity.ADVICE, text, "");
+    Finding.Severity severity = losesWrites ? Finding.Severity.WARNING : Finding.Severity.ADVICE;
     List<String> rules = new ArrayList<>(List.of("default", "off", "~*", "&*", "+@all"));
     if (affected.stream().anyMatch(node -> user(node).orElseThrow().hasDatabaseRules())) {
       rules.add("alldbs");
@@ -41,18 +39,20 @@ final class AofReplayFindings {
     if (nodes.stream().anyMatch(node -> user(node).filter(AclRules::isEnabled).isPresent())) {
       // Either way changes what clients may do, so the operator must choose.
       return Optional.of(
-          finding.withRemedy(
+          FindingCode.AOF_DEFAULT_USER.of(
+              severity,
+              text,
               Remedy.of(
                       "allow 'default' all keys, databases and writes; or give its clients a user of their"
                           + " own, and then run: ")
                   .then(command)));
     }
     return Optional.of(
-        finding
-            .withRemedy(
-                Remedy.of(
-                    "before any restart, give it all rights; clients still cannot log in as it"))
-            .withCommand(command));
+        FindingCode.AOF_DEFAULT_USER.of(
+            severity,
+            text,
+            Remedy.of("before any restart, give it all rights; clients still cannot log in as it")
+                .withCommand(command)));
   }
 
   private static AofReplay replay(NodeReplies node) {

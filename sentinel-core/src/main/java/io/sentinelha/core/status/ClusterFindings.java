@@ -41,13 +41,13 @@ public final class ClusterFindings {
                 + unreachable.getOrDefault(name, "it sends no heartbeats");
         Finding finding =
             status.hasMajority()
-                ? FindingCode.MEMBER_DOWN
-                    .warning(
-                        text,
-                        "start it, or repair the connection if it is running; if it is gone for good")
-                    .withLastResort(
-                        ShellCommand.of("sentinel", "cluster", "force-leave", name.toString())
-                            .withConnection(connection))
+                ? FindingCode.MEMBER_DOWN.warning(
+                    text,
+                    Remedy.of(
+                            "start it, or repair the connection if it is running; if it is gone for good")
+                        .withLastResort(
+                            ShellCommand.of("sentinel", "cluster", "force-leave", name.toString())
+                                .withConnection(connection)))
                 : FindingCode.CLUSTER_NO_MAJORITY.critical(
                     "has lost the cluster's majority, and " + text,
                     Remedy.of(
@@ -72,10 +72,11 @@ public final class ClusterFindings {
       String discoveryError,
       String connection) {
     if (status.away()) {
-      return FindingCode.NO_CLUSTER
-          .warning("has left its cluster", "stop it, or let it rejoin")
-          .withCommand(
-              ShellCommand.of("sentinel", "discovery", "enable").withConnection(connection));
+      return FindingCode.NO_CLUSTER.warning(
+          "has left its cluster",
+          Remedy.of("stop it, or let it rejoin")
+              .withCommand(
+                  ShellCommand.of("sentinel", "discovery", "enable").withConnection(connection)));
     }
     String reasons =
         Stream.concat(Stream.of(discoveryError), unreachable.values().stream().sorted())

@@ -83,10 +83,10 @@ public record DriftFindings(
               .then("; otherwise " + COPY);
     }
     return code.of(
-            replica.isPromotable() ? Finding.Severity.WARNING : Finding.Severity.ADVICE, text, "")
-        .withRemedy(remedy)
-        .about(replica.address())
-        .withCommand(copy(commands, replica.address(), part));
+            replica.isPromotable() ? Finding.Severity.WARNING : Finding.Severity.ADVICE,
+            text,
+            remedy.withCommand(copy(commands, replica.address(), part)))
+        .about(replica.address());
   }
 
   private static ShellCommand copy(RemedyCommands commands, Endpoint replica, String part) {

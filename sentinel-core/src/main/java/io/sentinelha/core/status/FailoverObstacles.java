@@ -73,7 +73,7 @@ record FailoverObstacles(
         facts.observed().findings().stream().filter(FindingCode.NO_CLUSTER::is).findFirst();
     if (cluster.isPresent()) {
       return cluster.map(
-          c -> c.escalated(FindingCode.NO_MAJORITY, "this supervisor " + c.text(), ""));
+          c -> FindingCode.NO_MAJORITY.causedBy(c, "this supervisor " + c.text(), ""));
     }
     String usable = "only " + check.usable() + " of the supervisors could lead a failover, ";
     if (check.majority()) {
@@ -131,22 +131,21 @@ record FailoverObstacles(
               + " same name and can reach it: they find each other through it";
     }
     return voters >= SetupFindings.MIN_SUPERVISORS
-        ? FindingCode.NO_QUORUM
-            .critical(text, remedy + ". To let a majority of the " + voters + " decide")
-            .withCommand(commands.set("quorum", Ballot.majority(voters)))
+        ? FindingCode.NO_QUORUM.critical(
+            text,
+            Remedy.of(remedy + ". To let a majority of the " + voters + " decide")
+                .withCommand(commands.set("quorum", Ballot.majority(voters))))
         : orForced(FindingCode.NO_QUORUM.critical(text, remedy));
   }
 
   private Finding orForced(Finding finding) {
     return canBeForced() && canForceAlone()
-        ? finding
-            .withRemedy(
-                finding
-                    .steps()
-                    .then(
-                        ". To promote a replica without a vote, and lose the writes that it lacks,"
-                            + " also those that the master may still take behind a partition"))
+        ? Remedy.of(finding)
+            .then(
+                ". To promote a replica without a vote, and lose the writes that it lacks,"
+                    + " also those that the master may still take behind a partition")
             .withLastResort(commands.sentinel("failover"))
+            .replacingThatOf(finding)
         : finding;
   }
 
@@ -200,29 +199,31 @@ record FailoverObstacles(
                     .flatMap(r -> exclusion(r).map(why -> r.address() + ": " + why).stream()));
     if (canBeForced()) {
       return Optional.of(
-          FindingCode.NO_REPLICA
-              .critical(text, "promote a replica regardless, and lose the writes that it lacks")
-              .withLastResort(commands.sentinel("failover")));
+          FindingCode.NO_REPLICA.critical(
+              text,
+              Remedy.of("promote a replica regardless, and lose the writes that it lacks")
+                  .withLastResort(commands.sentinel("failover"))));
     }
     Optional<NodeView> excludedByPriority =
         master.replicas().stream().filter(r -> !r.isDown() && r.priority() == 0).findFirst();
     if (excludedByPriority.isPresent()) {
       return Optional.of(
-          FindingCode.NO_REPLICA
-              .critical(text, "allow a replica to be promoted")
-              .withCommand(
-                  commands.redis(
-                      excludedByPriority.get().address(),
-                      "CONFIG",
-                      "SET",
-                      "replica-priority",
-                      "100")));
+          FindingCode.NO_REPLICA.critical(
+              text,
+              Remedy.of("allow a replica to be promoted")
+                  .withCommand(
+                      commands.redis(
+                          excludedByPriority.get().address(),
+                          "CONFIG",
+                          "SET",
+                          "replica-priority",
+                          "100"))));
     }
     Remedy remedy =
         master.replicas().stream()
             .flatMap(replica -> ReplicaFindings.of(facts, replica).stream())
             .filter(finding -> finding.command().isEmpty())
-            .map(finding -> finding.steps().after("repair " + finding.subject() + ": "))
+            .map(finding -> Remedy.of(finding).after("repair " + finding.subject() + ": "))
             .findFirst()
             .orElse(Remedy.of("start or repair a replica"));
     return Optional.of(FindingCode.NO_REPLICA.critical(text, remedy));
@@ -289,10 +290,12 @@ record FailoverObstacles(
     }
     String user = master.settings().auth().user().orElse("default");
     return Optional.of(
-        finding.withCommand(
-            eligible.stream()
-                .map(replica -> commands.redis(replica, "ACL", "SETUSER", user, "+slaveof"))
-                .toArray(ShellCommand[]::new)));
+        Remedy.of(finding)
+            .withCommand(
+                eligible.stream()
+                    .map(replica -> commands.redis(replica, "ACL", "SETUSER", user, "+slaveof"))
+                    .toArray(ShellCommand[]::new))
+            .replacingThatOf(finding));
   }
 
   private Finding blocked(Restraint restraint) {
@@ -304,9 +307,10 @@ record FailoverObstacles(
                 RoughDuration.of(restraint.until() - facts.now()),
                 restraint.reason());
     if (kind == RestraintKind.LOGIN_REFUSED) {
-      return FindingCode.PAUSED
-          .warning(text, "put its password in MASTER_PASSWORD, and run")
-          .withCommand(commands.setPassword());
+      return FindingCode.PAUSED.warning(
+          text,
+          Remedy.of("put its password in MASTER_PASSWORD, and run")
+              .withCommand(commands.setPassword()));
     }
     String remedy;
     if (restraint.isPause()) {
@@ -314,13 +318,13 @@ record FailoverObstacles(
     } else if (!master.node().isDown()) {
       return FindingCode.PAUSED.warning(text, "wait");
     } else if (restraint.isProtective() && cannotRankReplicas()) {
-      return FindingCode.PAUSED
-          .warning(
-              text,
-              "choose a replica as in the manual's when-something-breaks.md. They have loaded"
-                  + " append-only files, which cannot be compared, so the one with less data may be promoted."
-                  + " To stop that, first run")
-          .withCommand(commands.sentinel("pause", "--for", "1h"));
+      return FindingCode.PAUSED.warning(
+          text,
+          Remedy.of(
+                  "choose a replica as in the manual's when-something-breaks.md. They have loaded"
+                      + " append-only files, which cannot be compared, so the one with less data may be promoted."
+                      + " To stop that, first run")
+              .withCommand(commands.sentinel("pause", "--for", "1h")));
     } else if (kind == RestraintKind.REPLICAS_RECEIVE_WRITES) {
       remedy =
           "repair the network between the supervisors and the master. To fail over now and lose those writes";
@@ -330,9 +334,10 @@ record FailoverObstacles(
               ? "wait, or promote a replica now and lose what it lacks"
               : "wait, or promote a replica now and lose the master's last writes";
     }
-    Finding finding = FindingCode.PAUSED.warning(text, remedy);
+    Remedy advice = Remedy.of(remedy);
     ShellCommand command = commands.sentinel(restraint.subcommand());
-    return restraint.isPause() ? finding.withCommand(command) : finding.withLastResort(command);
+    return FindingCode.PAUSED.warning(
+        text, restraint.isPause() ? advice.withCommand(command) : advice.withLastResort(command));
   }
 
   /** A replica that has loaded an append-only file reports the offset 1, whatever it holds. */

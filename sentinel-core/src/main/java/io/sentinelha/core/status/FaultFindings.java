@@ -133,15 +133,15 @@ final class FaultFindings {
       Finding cause = ofRunningMaster.get();
       String text = cause.text() + "; it counts as DOWN and cannot be failed over";
       boolean isHeldBack = FindingCode.PAUSED.is(obstacle.get());
-      return cause.escalated(
-          FindingCode.OUTAGE, isHeldBack ? text + ": " + obstacle.get().text() : text, "");
+      return FindingCode.OUTAGE.causedBy(
+          cause, isHeldBack ? text + ": " + obstacle.get().text() : text, "");
     }
     Finding cause = obstacle.get();
     return HostNameHints.ofUnreachable(
         facts,
         master.node().address(),
-        cause.escalated(
-            FindingCode.OUTAGE,
+        FindingCode.OUTAGE.causedBy(
+            cause,
             down + " and cannot be failed over: " + cause.text(),
             "bring the master back with its data, or "));
   }
@@ -247,9 +247,10 @@ final class FaultFindings {
                   + " If that is not its address, correct its bind, announce-ip and announce-port")
               .formatted(at.port()));
     }
-    return FindingCode.SUPERVISOR_DOWN
-        .warning("supervisor " + at + " is down", "start it; if it is gone for good")
-        .withLastResort(facts.commands().remove("remove-supervisor", at));
+    return FindingCode.SUPERVISOR_DOWN.warning(
+        "supervisor " + at + " is down",
+        Remedy.of("start it; if it is gone for good")
+            .withLastResort(facts.commands().remove("remove-supervisor", at)));
   }
 
   /** Whether the hellos of a peer that is marked as down still arrive through the data nodes. */

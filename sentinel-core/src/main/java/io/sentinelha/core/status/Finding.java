@@ -206,21 +206,6 @@ public final class Finding {
     return new Finding(severity, impact, code, subject, text, since, other);
   }
 
-  /** Appends the commands that end the problem to the remedy. */
-  Finding withCommand(ShellCommand... commands) {
-    return withRemedy(remedy.endingWith(Ending.COMMAND, commands));
-  }
-
-  /** Appends commands that give something up. The remedy must say what. */
-  Finding withLastResort(ShellCommand... commands) {
-    return withRemedy(remedy.endingWith(Ending.LAST_RESORT, commands));
-  }
-
-  /** A critical finding that has this one as its cause, and so shares its command. */
-  Finding escalated(FindingCode other, String otherText, String remedyPrefix) {
-    return other.critical(otherText, remedy.after(remedyPrefix)).causing(impact).from(since);
-  }
-
   private List<Object> parts() {
     return List.of(
         severity, impact, code, subject, text, since, remedy(), command(), isLastResort());

@@ -510,6 +510,17 @@ public enum FindingCode {
   }
 
   Finding of(Severity severity, String text, String remedy) {
-    return Finding.of(severity, wireName, text, Remedy.of(remedy));
+    return of(severity, text, Remedy.of(remedy));
+  }
+
+  Finding of(Severity severity, String text, Remedy remedy) {
+    return Finding.of(severity, wireName, text, remedy);
+  }
+
+  /** A critical finding that shares the impact and the command of its cause. */
+  public Finding causedBy(Finding cause, String text, String remedyPrefix) {
+    return critical(text, cause.steps().after(remedyPrefix))
+        .causing(cause.impact())
+        .from(cause.since());
   }
 }

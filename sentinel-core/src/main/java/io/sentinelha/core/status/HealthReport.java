@@ -35,18 +35,18 @@ public record HealthReport(
     return of(view, view.primaries().values(), now, Observations.NONE);
   }
 
-  /** Judges the given masters. */
+  /** Judges the given masters. This released method is the only way from here to the checks. */
   public static HealthReport of(
       SupervisorView view, Collection<PrimaryView> masters, long now, Observations observed) {
     return new HealthReport(
         view,
         now,
         observed.connection(),
-        Stream.concat(ofEngine(view).stream(), observed.findings().stream())
+        Stream.concat(HealthChecks.ofEngine(view).stream(), observed.findings().stream())
             .sorted(Finding.WORST_FIRST)
             .toList(),
         masters.stream()
-            .map(master -> HealthVerdict.of(new MasterFacts(view, master, now, observed)))
+            .map(master -> HealthChecks.ofGroup(view, master, now, observed))
             .sorted(WORST_FIRST)
             .toList());
   }
@@ -70,29 +70,5 @@ public record HealthReport(
     }
     all.sort(WORST_FIRST);
     return new HealthReport(view, now, connection, own, List.copyOf(all));
-  }
-
-  private static List<Finding> ofEngine(SupervisorView view) {
-    List<Finding> found = new ArrayList<>();
-    if (view.savingFails()) {
-      found.add(
-          FindingCode.UNSAVED.warning(
-              "cannot save its state, so it does not vote",
-              "free disk space or fix the file permissions; its log names the file"));
-    }
-    String moreTime = "give the process enough CPU time, and keep it from being swapped out";
-    if (view.tiltSince() >= 0) {
-      found.add(
-          FindingCode.TILT
-              .warning(
-                  "is in tilt mode after a stall of seconds, and starts no failover until that ends",
-                  moreTime)
-              .from(view.tiltSince()));
-    } else if (view.tilts() > 0) {
-      found.add(
-          FindingCode.TILTED.advice(
-              "has stalled for seconds since it started (tilts: " + view.tilts() + ")", moreTime));
-    }
-    return found;
   }
 }

@@ -4,7 +4,6 @@ import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.core.status.Finding.Impact;
 import io.sentinelha.core.status.Finding.Severity;
 import io.sentinelha.quorum.standby.GroupRole;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -17,21 +16,6 @@ import java.util.Optional;
 public record HealthVerdict(PrimaryView master, List<Finding> findings) {
 
   private static final int HEALTHY_RANK = Impact.NONE.rank + 1;
-
-  static HealthVerdict of(MasterFacts facts) {
-    PrimaryView master = facts.master();
-    List<Finding> found = new ArrayList<>(StandbyFindings.of(facts));
-    found.addAll(FaultFindings.of(facts));
-    VanishedGroup.of(facts).ifPresent(found::add);
-    found.addAll(CertificateFindings.of(facts, facts.observed().network().at()));
-    found.addAll(SetupFindings.of(master, facts.view().voters(master), facts.commands()));
-    SetupFindings.tightGuard(facts).ifPresent(found::add);
-    found.addAll(RewriteFindings.of(facts));
-    found.addAll(RedisSentinelLosses.of(facts));
-    found.addAll(ZoneFindings.of(facts.view(), master, facts.commands()));
-    found.sort(Finding.WORST_FIRST);
-    return new HealthVerdict(master, List.copyOf(found));
-  }
 
   /** The first finding, unless it is only advice. */
   public Optional<Finding> cause() {

@@ -46,24 +46,19 @@ final class HostNameHints {
     Optional<String> failure = lookUp(network.lookupFailures(), host);
     if (failure.isPresent()) {
       String last = address.map(known -> ", and its last address was " + known).orElse("");
-      return finding
+      return Remedy.of(finding)
+          .after("if %s is running, repair DNS or that name's record. Otherwise, ".formatted(host))
+          .replacingThatOf(finding)
           .withText(
               "%s; the name %s does not resolve (%s)%s"
-                  .formatted(finding.text(), host, TextValidator.printable(failure.get()), last))
-          .withRemedy(
-              finding
-                  .steps()
-                  .after(
-                      "if %s is running, repair DNS or that name's record. Otherwise, "
-                          .formatted(host)));
+                  .formatted(finding.text(), host, TextValidator.printable(failure.get()), last));
     }
     String here = address.map(known -> " (it resolves to " + known + " here)").orElse("");
-    return finding.withRemedy(
-        finding
-            .steps()
-            .after(
-                "if %s has moved, check that DNS gives %s its new address%s; a cache can keep the old one. Otherwise, "
-                    .formatted(host, caller, here)));
+    return Remedy.of(finding)
+        .after(
+            "if %s has moved, check that DNS gives %s its new address%s; a cache can keep the old one. Otherwise, "
+                .formatted(host, caller, here))
+        .replacingThatOf(finding);
   }
 
   private static Optional<String> lookUp(Map<String, String> byName, String host) {

@@ -31,16 +31,16 @@ final class LosslessFindings {
     boolean hasNoView = report(primary.node()).filter(own -> own.view().isEmpty()).isPresent();
     if (!primary.isFailingOver() && hasNoView && primary.rememberedView().isPresent()) {
       return Optional.of(
-          FindingCode.NO_TERM
-              .critical(
-                  "the master has lost its place in the lossless group, and confirms no write until"
-                      + " enough of the members answer: "
-                      + primary.rememberedView().get().newestSet().members().stream()
-                          .map(Member::address)
-                          .collect(Collectors.joining(", ")),
-                  "start or repair the members and supervisors that are down; a new replica cannot replace"
-                      + " them. To proceed without those servers, which may lose writes")
-              .withLastResort(commands.sentinel("failover")));
+          FindingCode.NO_TERM.critical(
+              "the master has lost its place in the lossless group, and confirms no write until"
+                  + " enough of the members answer: "
+                  + primary.rememberedView().get().newestSet().members().stream()
+                      .map(Member::address)
+                      .collect(Collectors.joining(", ")),
+              Remedy.of(
+                      "start or repair the members and supervisors that are down; a new replica cannot replace"
+                          + " them. To proceed without those servers, which may lose writes")
+                  .withLastResort(commands.sentinel("failover"))));
     }
     if (!primary.isFailingOver() && NodeFacts.of(primary.node()).lossless().awaitsFirstTerm()) {
       return Optional.of(
@@ -58,11 +58,11 @@ final class LosslessFindings {
         .filter(master -> master.promised().epoch() > 0 && !master.leading())
         .map(
             master ->
-                FindingCode.NO_TERM
-                    .critical(
-                        "the master confirms no write until a view change has confirmed it",
-                        "start or repair the servers and supervisors that are down. To proceed without those servers, which may lose writes")
-                    .withLastResort(commands.sentinel("failover")));
+                FindingCode.NO_TERM.critical(
+                    "the master confirms no write until a view change has confirmed it",
+                    Remedy.of(
+                            "start or repair the servers and supervisors that are down. To proceed without those servers, which may lose writes")
+                        .withLastResort(commands.sentinel("failover"))));
   }
 
   /**

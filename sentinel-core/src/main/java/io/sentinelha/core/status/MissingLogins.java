@@ -42,7 +42,7 @@ final class MissingLogins {
     Remedy remedy =
         Remedy.of("log in with that password, and run: ")
             .then(commands.sentinel("change-password", AclRules.DEFAULT_USER, "--only", "servers"));
-    return Optional.of(FindingCode.LOGIN_MISSING.warning(text, "").withRemedy(remedy));
+    return Optional.of(FindingCode.LOGIN_MISSING.warning(text, remedy));
   }
 
   private static boolean replicatesWithoutPassword(NodeSettings replica) {

@@ -13,8 +13,8 @@ import java.util.Optional;
 
 /**
  * The replication credentials, TLS settings, ACL users, permissions and version of a data node, for
- * {@link Precheck}. It holds secrets, so it lives for one check and never reaches the engine, the
- * recorder or the log. An empty value is unknown.
+ * {@link PromotionChecks}. It holds secrets, so it lives for one check and never reaches the
+ * engine, the recorder or the log. An empty value is unknown.
  */
 public final class NodeConfig {
 

@@ -55,17 +55,19 @@ public final class Rejections {
       return FindingCode.BUSY
           .critical(
               master + " refuses writes: a script blocks it",
-              "wait for the script, or end it if it has not written yet")
-          .withCommand(
-              commands.redis(at, refusal.contains("FUNCTION KILL") ? "FUNCTION" : "SCRIPT", "KILL"))
+              Remedy.of("wait for the script, or end it if it has not written yet")
+                  .withCommand(
+                      commands.redis(
+                          at, refusal.contains("FUNCTION KILL") ? "FUNCTION" : "SCRIPT", "KILL")))
           .causing(Impact.WRITES);
     }
     if (LOGIN.matcher(refusal).matches()) {
       return FindingCode.LOGIN_REFUSED
           .critical(
               master + " is running but refuses the supervisors' login (" + refusal + ")",
-              "put its password in MASTER_PASSWORD, check auth-user if it has ACL users, and run")
-          .withCommand(commands.setPassword())
+              Remedy.of(
+                      "put its password in MASTER_PASSWORD, check auth-user if it has ACL users, and run")
+                  .withCommand(commands.setPassword()))
           .causing(Impact.FAILOVER);
     }
     return FindingCode.MASTER_REJECTS

@@ -65,7 +65,16 @@ public record Remedy(List<Step> steps, Ending ending) {
   }
 
   /** Appends a colon and the commands that end the problem. */
-  Remedy endingWith(Ending how, ShellCommand... commands) {
+  public Remedy withCommand(ShellCommand... commands) {
+    return endingWith(Ending.COMMAND, commands);
+  }
+
+  /** The same for commands that give something up. The text must say what. */
+  public Remedy withLastResort(ShellCommand... commands) {
+    return endingWith(Ending.LAST_RESORT, commands);
+  }
+
+  private Remedy endingWith(Ending how, ShellCommand... commands) {
     return new Remedy(then(toString().isEmpty() ? "" : ": ").then(commands).steps, how);
   }
 

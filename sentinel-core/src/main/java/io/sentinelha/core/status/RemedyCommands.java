@@ -3,7 +3,6 @@ package io.sentinelha.core.status;
 import io.sentinelha.core.engine.Credentials;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.status.ShellCommand.Variable;
-import java.util.regex.Pattern;
 
 /** Builds the shell commands in remedies for one master's group, with names and addresses. */
 public record RemedyCommands(String name, Credentials nodeLogin, Observations observed) {
@@ -14,13 +13,9 @@ public record RemedyCommands(String name, Credentials nodeLogin, Observations ob
   /** The password with which replicas log in. */
   static final Variable REPLICATION_PASSWORD = new Variable("", "REPLICATION_PASSWORD");
 
-  private static final Pattern NEEDS_NO_QUOTES = Pattern.compile("[\\w.:@/,=+-]+");
-
   /** Quotes an argument for a POSIX shell, if necessary. */
   public static String quote(String argument) {
-    return NEEDS_NO_QUOTES.matcher(argument).matches()
-        ? argument
-        : "'" + argument.replace("'", "'\\''") + "'";
+    return new ShellCommand.Literal(argument).typed();
   }
 
   /** The options with which {@code sentinel} and {@code redis-cli} reach an address. */

@@ -136,9 +136,8 @@ final class ReplicaFindings {
       // Only a working master would show a removed replica to the supervisors again.
       return FindingCode.REPLICA_DOWN.warning(text, "start it, so that it can replace the master");
     }
-    return FindingCode.REPLICA_DOWN
-        .warning(text, "start it; if it is gone for good")
-        .withLastResort(remove(facts, replica));
+    return FindingCode.REPLICA_DOWN.warning(
+        text, Remedy.of("start it; if it is gone for good").withLastResort(remove(facts, replica)));
   }
 
   private static Finding leftAlone(MasterFacts facts, NodeView replica, LeftAlone reason) {
@@ -168,14 +167,16 @@ final class ReplicaFindings {
       text += "; it takes writes besides the master";
     }
     return reason == LeftAlone.UNRELATED
-        ? FindingCode.LEFT_ALONE
-            .warning(text, discard.then(". To take it out of the group"))
-            .withLastResort(remove(facts, replica))
+        ? FindingCode.LEFT_ALONE.warning(
+            text,
+            discard.then(". To take it out of the group").withLastResort(remove(facts, replica)))
         : FindingCode.LEFT_ALONE
             .warning(
-                text, discard.then(". To make it the master, and erase the present master's data"))
-            .withSeverity(severity)
-            .withLastResort(replicaOf(facts, master, at));
+                text,
+                discard
+                    .then(". To make it the master, and erase the present master's data")
+                    .withLastResort(replicaOf(facts, master, at)))
+            .withSeverity(severity);
   }
 
   private static String keys(NodeView node) {
@@ -205,12 +206,12 @@ final class ReplicaFindings {
     Endpoint to = master.address();
     if (replica.follows().filter(other -> !other.equals(to)).isPresent()) {
 
-      return FindingCode.REPLICA_UNLINKED
-          .warning(
-              text,
-              "wait for the supervisors to reconfigure it. To replace its data with "
-                  + "the master's now")
-          .withCommand(replicaOf(facts, replica.address(), to));
+      return FindingCode.REPLICA_UNLINKED.warning(
+          text,
+          Remedy.of(
+                  "wait for the supervisors to reconfigure it. To replace its data with "
+                      + "the master's now")
+              .withCommand(replicaOf(facts, replica.address(), to)));
     }
     Optional<String> progress = LoadingProgress.of(replica);
     if (progress.isPresent()) {

@@ -31,10 +31,9 @@ final class RewriteFindings {
               + " file, it would restart empty",
           repair + " Do not restart it; it tries again automatically");
     }
-    return FindingCode.AOF_REWRITE_FAILED
-        .warning(node.address() + " cannot rewrite its append-only file, which keeps growing", "")
-        .withRemedy(
-            Remedy.of(repair + " Then run: ").then(commands.redis(node.address(), "BGREWRITEAOF")));
+    return FindingCode.AOF_REWRITE_FAILED.warning(
+        node.address() + " cannot rewrite its append-only file, which keeps growing",
+        Remedy.of(repair + " Then run: ").then(commands.redis(node.address(), "BGREWRITEAOF")));
   }
 
   private static AppendOnlyFile aof(NodeView node) {

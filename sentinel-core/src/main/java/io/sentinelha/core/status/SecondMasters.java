@@ -41,9 +41,10 @@ final class SecondMasters {
             + " replica and loses those writes";
     return facts.observed().isRedisSentinel()
         ? FindingCode.SECOND_MASTER.critical(text, stop)
-        : FindingCode.SECOND_MASTER
-            .critical(text, stop + ". To keep them, take it out of the group")
-            .withLastResort(facts.commands().remove("remove-replica", node.address()));
+        : FindingCode.SECOND_MASTER.critical(
+            text,
+            Remedy.of(stop + ". To keep them, take it out of the group")
+                .withLastResort(facts.commands().remove("remove-replica", node.address())));
   }
 
   /** For a node that takes writes while the master is down, but does not continue its data. */
@@ -96,9 +97,8 @@ final class SecondMasters {
     }
     ShellCommand failover = facts.commands().sentinel("failover");
     return ahead.isEmpty()
-        ? FindingCode.OUTAGE
-            .critical(text, remedy + "make it the group's master")
-            .withCommand(failover)
+        ? FindingCode.OUTAGE.critical(
+            text, Remedy.of(remedy + "make it the group's master").withCommand(failover))
         : FindingCode.OUTAGE.critical(
             text,
             Remedy.of(

@@ -36,22 +36,18 @@ final class SetupFindings {
               "run three supervisors on three machines"));
     } else if (quorum > Ballot.majority(voters)) {
       found.add(
-          FindingCode.QUORUM_HIGH
-              .advice(
-                  "the quorum "
-                      + quorum
-                      + " is above the majority of "
-                      + voters
-                      + " supervisors, so fewer supervisor failures are tolerated",
-                  "")
-              .withCommand(toMajority));
+          FindingCode.QUORUM_HIGH.advice(
+              "the quorum "
+                  + quorum
+                  + " is above the majority of "
+                  + voters
+                  + " supervisors, so fewer supervisor failures are tolerated",
+              Remedy.of("").withCommand(toMajority)));
     } else if (quorum == 1) {
       found.add(
-          FindingCode.QUORUM_LOW
-              .advice(
-                  "with quorum 1, one supervisor with a bad network can fail over a healthy master",
-                  "")
-              .withCommand(toMajority));
+          FindingCode.QUORUM_LOW.advice(
+              "with quorum 1, one supervisor with a bad network can fail over a healthy master",
+              Remedy.of("").withCommand(toMajority)));
     }
   }
 
@@ -59,34 +55,34 @@ final class SetupFindings {
     List<NodeView> eligible = master.replicas().stream().filter(r -> r.priority() != 0).toList();
     if (eligible.isEmpty() && !master.replicas().isEmpty()) {
       found.add(
-          FindingCode.PRIORITIES_ZERO
-              .advice("every replica has priority 0, so none is ever promoted", "")
-              .withCommand(
-                  commands.redis(
-                      master.replicas().get(0).address(),
-                      "CONFIG",
-                      "SET",
-                      "replica-priority",
-                      "100")));
+          FindingCode.PRIORITIES_ZERO.advice(
+              "every replica has priority 0, so none is ever promoted",
+              Remedy.of("")
+                  .withCommand(
+                      commands.redis(
+                          master.replicas().get(0).address(),
+                          "CONFIG",
+                          "SET",
+                          "replica-priority",
+                          "100"))));
     }
     // Bundled servers copy the last writes from such a replica.
     if (master.settings().isLossless()
         && eligible.size() < master.replicas().size()
         && LosslessFindings.report(master.node()).isEmpty()) {
       found.add(
-          FindingCode.PRIORITY_0_CONFIRMS
-              .advice(
-                  "a replica of priority 0 confirms writes: if it alone has the last write,"
-                      + " no replica is promoted",
-                  "give it a high number, as the offset outranks the priority with lossless")
-              .withCommand(
-                  master.replicas().stream()
-                      .filter(replica -> replica.priority() == 0)
-                      .map(
-                          r ->
-                              commands.redis(
-                                  r.address(), "CONFIG", "SET", "replica-priority", "1000"))
-                      .toArray(ShellCommand[]::new)));
+          FindingCode.PRIORITY_0_CONFIRMS.advice(
+              "a replica of priority 0 confirms writes: if it alone has the last write,"
+                  + " no replica is promoted",
+              Remedy.of("give it a high number, as the offset outranks the priority with lossless")
+                  .withCommand(
+                      master.replicas().stream()
+                          .filter(replica -> replica.priority() == 0)
+                          .map(
+                              r ->
+                                  commands.redis(
+                                      r.address(), "CONFIG", "SET", "replica-priority", "1000"))
+                          .toArray(ShellCommand[]::new))));
     }
     boolean priorityDecides = !master.settings().offsetFirst() && !master.settings().isLossless();
     if (priorityDecides && eligible.stream().map(NodeView::priority).distinct().count() > 1) {
@@ -96,11 +92,10 @@ final class SetupFindings {
                   "priorities differ: the preferred replica is promoted, however many "
                       + "writes it lacks",
                   "give the replicas one priority. Sentinel HA passes over a replica that lags")
-              : FindingCode.PRIORITIES_DIFFER
-                  .advice(
-                      "priorities differ: within priority-max-lag, the preferred replica is promoted even if another has more writes",
-                      "if writes matter more")
-                  .withCommand(commands.set("promotion-order", "offset")));
+              : FindingCode.PRIORITIES_DIFFER.advice(
+                  "priorities differ: within priority-max-lag, the preferred replica is promoted even if another has more writes",
+                  Remedy.of("if writes matter more")
+                      .withCommand(commands.set("promotion-order", "offset"))));
     }
     String host = master.address().host();
     if (!eligible.isEmpty()
@@ -125,9 +120,8 @@ final class SetupFindings {
                     text,
                     "set min-replicas-to-write 1 and min-replicas-max-lag 3 on every "
                         + "server. Sentinel HA maintains them with write-safety guarded")
-                : FindingCode.NO_GUARD
-                    .advice(text, "")
-                    .withCommand(commands.set("write-safety", "guarded")));
+                : FindingCode.NO_GUARD.advice(
+                    text, Remedy.of("").withCommand(commands.set("write-safety", "guarded"))));
       }
       return;
     }

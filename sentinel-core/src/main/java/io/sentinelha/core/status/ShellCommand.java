@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import io.sentinelha.core.engine.Endpoint;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -13,6 +14,8 @@ import java.util.stream.Stream;
  * @param node the data node that it is sent to, if any
  */
 public record ShellCommand(List<Argument> arguments, Optional<Endpoint> node) {
+
+  private static final Pattern NEEDS_NO_QUOTES = Pattern.compile("[\\w.:@/,=+-]+");
 
   /** One argument, or the place of the connection options. */
   public sealed interface Argument {
@@ -24,7 +27,7 @@ public record ShellCommand(List<Argument> arguments, Optional<Endpoint> node) {
   public record Literal(String value) implements Argument {
     @Override
     public String typed() {
-      return RemedyCommands.quote(value);
+      return quote(value);
     }
   }
 
@@ -32,7 +35,7 @@ public record ShellCommand(List<Argument> arguments, Optional<Endpoint> node) {
   public record Variable(String prefix, String name) implements Argument {
     @Override
     public String typed() {
-      return (prefix.isEmpty() ? "" : RemedyCommands.quote(prefix)) + "\"${" + name + ":?}\"";
+      return (prefix.isEmpty() ? "" : quote(prefix)) + "\"${" + name + ":?}\"";
     }
   }
 
@@ -72,6 +75,12 @@ public record ShellCommand(List<Argument> arguments, Optional<Endpoint> node) {
     return new ShellCommand(
         arguments.stream().map(a -> a instanceof Connection ? new Connection(options) : a).toList(),
         node);
+  }
+
+  private static String quote(String argument) {
+    return NEEDS_NO_QUOTES.matcher(argument).matches()
+        ? argument
+        : "'" + argument.replace("'", "'\\''") + "'";
   }
 
   /** The line to type. */

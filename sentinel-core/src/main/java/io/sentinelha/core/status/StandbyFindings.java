@@ -54,12 +54,15 @@ record StandbyFindings(MasterFacts facts, PrimaryView master, StandbyView standb
         .standbyLink()
         .map(
             link ->
-                FindingCode.STANDBY_DETACHED
-                    .critical(text, correct.then(". Otherwise attach the head to the link"))
-                    .withCommand(
-                        facts
-                            .commands()
-                            .redis(head.address(), "REPLICAOF", link.host(), "" + link.port())))
+                FindingCode.STANDBY_DETACHED.critical(
+                    text,
+                    correct
+                        .then(". Otherwise attach the head to the link")
+                        .withCommand(
+                            facts
+                                .commands()
+                                .redis(
+                                    head.address(), "REPLICAOF", link.host(), "" + link.port()))))
         .orElseGet(() -> FindingCode.STANDBY_DETACHED.critical(text, correct));
   }
 
@@ -221,8 +224,8 @@ record StandbyFindings(MasterFacts facts, PrimaryView master, StandbyView standb
         FindingCode.STANDBY_LOSSLESS
             .critical(
                 "this standby is configured as lossless, which only a primary can be",
-                "lower the level until the group is a primary")
-            .withCommand(facts.commands().set("write-safety", "guarded"))
+                Remedy.of("lower the level until the group is a primary")
+                    .withCommand(facts.commands().set("write-safety", "guarded")))
             .causing(Impact.FAILOVER));
   }
 

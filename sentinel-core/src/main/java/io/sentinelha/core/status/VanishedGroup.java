@@ -28,8 +28,8 @@ final class VanishedGroup {
         FindingCode.GROUP_VANISHED
             .warning(
                 "no node of this group answers; it may have been deleted",
-                "start its servers, or repair the network. If the group is gone for good")
-            .withLastResort(facts.commands().sentinel("remove --all"))
+                Remedy.of("start its servers, or repair the network. If the group is gone for good")
+                    .withLastResort(facts.commands().sentinel("remove --all")))
             .from(since));
   }
 

@@ -87,9 +87,9 @@ record WriteFindings(
             fault ->
                 facts.view().checkQuorum(master).majority()
                     ? fault
-                    : fault.withRemedy(
-                        Remedy.of(
-                            "start or repair a majority of the supervisors, and the servers that are down")));
+                    : Remedy.of(
+                            "start or repair a majority of the supervisors, and the servers that are down")
+                        .replacingThatOf(fault));
   }
 
   private Optional<Finding> unreachable() {
@@ -106,9 +106,10 @@ record WriteFindings(
             .critical(
                 "master %s does not answer; it is marked as down after %s ms"
                     .formatted(node.address(), master.settings().downAfterMillis()),
-                "bring the master back, or wait for the failover. To fail over now, and"
-                    + " lose the writes that no replica has")
-            .withLastResort(commands.sentinel("failover"))
+                Remedy.of(
+                        "bring the master back, or wait for the failover. To fail over now, and"
+                            + " lose the writes that no replica has")
+                    .withLastResort(commands.sentinel("failover")))
             .from(link.lastValidReply());
     return Optional.of(HostNameHints.ofUnreachable(facts, node.address(), finding));
   }
@@ -157,12 +158,14 @@ record WriteFindings(
     }
     Finding finding =
         node.replicationUp() && isInGroup
-            ? FindingCode.MASTER_IS_REPLICA
-                .critical(text, "wait for the supervisors to adopt it, or run")
-                .withCommand(commands.sentinel("failover"))
-            : FindingCode.MASTER_IS_REPLICA
-                .critical(text, remedy)
-                .withCommand(commands.redis(node.address(), "REPLICAOF", "NO", "ONE"));
+            ? FindingCode.MASTER_IS_REPLICA.critical(
+                text,
+                Remedy.of("wait for the supervisors to adopt it, or run")
+                    .withCommand(commands.sentinel("failover")))
+            : FindingCode.MASTER_IS_REPLICA.critical(
+                text,
+                Remedy.of(remedy)
+                    .withCommand(commands.redis(node.address(), "REPLICAOF", "NO", "ONE")));
     return Optional.of(finding.from(node.reportedRoleSince()));
   }
 
@@ -173,14 +176,14 @@ record WriteFindings(
         .awaitedReplicas()
         .map(
             replicas ->
-                FindingCode.WRITES_LOST
-                    .critical(
-                        "the master confirms no write: it came back without data that "
-                            + replicas
-                            + " had",
-                        "start that replica; if it is not listed here, run REPLICAOF NO ONE on it and"
-                            + " monitor it instead. To give up the missing data")
-                    .withLastResort(commands.redis(node.address(), "REPLICAOF", "NO", "ONE")));
+                FindingCode.WRITES_LOST.critical(
+                    "the master confirms no write: it came back without data that "
+                        + replicas
+                        + " had",
+                    Remedy.of(
+                            "start that replica; if it is not listed here, run REPLICAOF NO ONE on it and"
+                                + " monitor it instead. To give up the missing data")
+                        .withLastResort(commands.redis(node.address(), "REPLICAOF", "NO", "ONE"))));
   }
 
   private Optional<Finding> appendFailed() {
@@ -198,13 +201,13 @@ record WriteFindings(
     Finding finding =
         isAof
             ? FindingCode.SAVE_FAILED.critical(text + "append-only file", repair)
-            : FindingCode.SAVE_FAILED
-                .critical(
-                    text + "snapshot", repair + ". To accept writes that a restart would lose")
-                .withLastResort(
-                    facts
-                        .commands()
-                        .redis(at, "CONFIG", "SET", "stop-writes-on-bgsave-error", "no"));
+            : FindingCode.SAVE_FAILED.critical(
+                text + "snapshot",
+                Remedy.of(repair + ". To accept writes that a restart would lose")
+                    .withLastResort(
+                        facts
+                            .commands()
+                            .redis(at, "CONFIG", "SET", "stop-writes-on-bgsave-error", "no")));
     return finding.causing(Impact.WRITES);
   }
 
@@ -227,13 +230,13 @@ record WriteFindings(
               "delete keys, or restart the replicas with more memory and then switch over"));
     }
     return Optional.of(
-        FindingCode.OUT_OF_MEMORY
-            .critical(
-                "the master refuses writes: it has reached maxmemory (%s of %s bytes), and %s evicts nothing"
-                    .formatted(used, limit, policy),
-                "delete keys or, if its machine has the memory, raise the limit")
-            .withCommand(
-                commands.redis(node.address(), "CONFIG", "SET", "maxmemory", megabytes + "mb")));
+        FindingCode.OUT_OF_MEMORY.critical(
+            "the master refuses writes: it has reached maxmemory (%s of %s bytes), and %s evicts nothing"
+                .formatted(used, limit, policy),
+            Remedy.of("delete keys or, if its machine has the memory, raise the limit")
+                .withCommand(
+                    commands.redis(
+                        node.address(), "CONFIG", "SET", "maxmemory", megabytes + "mb"))));
   }
 
   private boolean canEvict(String policy) {
@@ -293,12 +296,12 @@ record WriteFindings(
                   onMaster);
     }
     return Optional.of(
-        FindingCode.WRITES_REFUSED
-            .critical(
-                text,
-                "bring a replica back. To accept writes with fewer copies, which a "
-                    + "failure of the master can then lose")
-            .withLastResort(lower.toArray(ShellCommand[]::new)));
+        FindingCode.WRITES_REFUSED.critical(
+            text,
+            Remedy.of(
+                    "bring a replica back. To accept writes with fewer copies, which a "
+                        + "failure of the master can then lose")
+                .withLastResort(lower.toArray(ShellCommand[]::new))));
   }
 
   private Optional<Finding> tooManyClients() {

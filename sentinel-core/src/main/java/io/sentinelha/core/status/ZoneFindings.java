@@ -70,13 +70,12 @@ final class ZoneFindings {
     if (settings.policy() == Policy.REQUIRE) {
       if (!others.contains(zone)) {
         found.add(
-            FindingCode.ZONE_WITHOUT_REPLICA
-                .advice(
-                    "zone-policy is require, but the master's zone "
-                        + zone
-                        + " has no replica to promote",
-                    "add a replica there, or")
-                .withCommand(commands.set("zone-policy", "prefer")));
+            FindingCode.ZONE_WITHOUT_REPLICA.advice(
+                "zone-policy is require, but the master's zone "
+                    + zone
+                    + " has no replica to promote",
+                Remedy.of("add a replica there, or")
+                    .withCommand(commands.set("zone-policy", "prefer"))));
       }
     } else if (others.stream().allMatch(zone::equals)) {
       found.add(

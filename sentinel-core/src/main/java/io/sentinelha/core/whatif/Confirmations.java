@@ -147,7 +147,7 @@ public final class Confirmations {
 
   public boolean answers(NodeView node) {
     return node.infoAt() >= Math.max(0, provenSince)
-        && SimulatedParty.answers(
+        && Responsiveness.answers(
             node.link(), node.isDown(), master.settings().downAfterMillis(), now);
   }
 

@@ -102,7 +102,7 @@ final class SimulatedNode implements SimulatedParty {
     SimulatedNode actor =
         new SimulatedNode(node, eligibility.inFullSync(), dead, Event.Cause.UNREACHABLE);
     actor.alive =
-        SimulatedParty.answers(node.link(), node.isDown(), settings.downAfterMillis(), liveNow);
+        Responsiveness.answers(node.link(), node.isDown(), settings.downAfterMillis(), liveNow);
     actor.reportAge = liveNow - node.infoAt();
     actor.reports = node.infoAt() >= 0 && actor.reportAge <= REPORTS_EXPECTED_WITHIN * infoPeriod;
     actor.connectedOffset = eligibility.isLagging() ? node.offset() : furthest.of(node);

@@ -3,7 +3,6 @@ package io.sentinelha.core.whatif;
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.LinkRequest;
-import io.sentinelha.core.engine.LinkView;
 import java.util.Optional;
 
 /** A simulated data node or peer that answers the engine during a dry run. */
@@ -29,14 +28,4 @@ interface SimulatedParty {
 
   /** The reply of a live party to a request other than a ping or a hello. */
   Optional<Event> execute(Effect.Send send, long now);
-
-  /**
-   * Whether a node or peer in this state is expected to reply. Like the real link, this gives up
-   * when a ping is unanswered for half of down-after.
-   */
-  static boolean answers(LinkView link, boolean down, long downAfterMillis, long now) {
-    boolean silent =
-        link.unansweredSince() >= 0 && now - link.unansweredSince() > downAfterMillis / 2;
-    return link.connected() && !down && !silent;
-  }
 }

@@ -19,7 +19,7 @@ record SimulatedPeer(boolean isAlive, boolean abstains, boolean isInTilt)
 
   static SimulatedPeer asSeen(PeerView peer, PrimarySettings settings, long liveNow) {
     return new SimulatedPeer(
-        SimulatedParty.answers(peer.link(), peer.isDown(), settings.downAfterMillis(), liveNow),
+        Responsiveness.answers(peer.link(), peer.isDown(), settings.downAfterMillis(), liveNow),
         !peer.votes(),
         peer.isInTilt());
   }

@@ -118,7 +118,7 @@ public record ZoneLoss(
 
   private boolean survives(Endpoint address, LinkView link, boolean isDown) {
     return !isLost(address)
-        && SimulatedParty.answers(link, isDown, master.settings().downAfterMillis(), now);
+        && Responsiveness.answers(link, isDown, master.settings().downAfterMillis(), now);
   }
 
   private boolean isLost(Endpoint address) {

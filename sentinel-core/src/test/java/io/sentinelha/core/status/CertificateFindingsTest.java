@@ -42,7 +42,7 @@ final class CertificateFindingsTest {
   private List<Finding> findings(Endpoint node, Handshake handshake) {
     Observations.Network network =
         new Observations.Network(NOW, Map.of(node, handshake), Map.of(), Map.of());
-    return HealthVerdict.of(group.facts(network)).findings().stream()
+    return HealthChecks.of(group.facts(network)).findings().stream()
         .filter(finding -> finding.code().matches("certificate-.*|tls-.*"))
         .toList();
   }

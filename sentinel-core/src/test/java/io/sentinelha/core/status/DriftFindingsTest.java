@@ -125,21 +125,4 @@ final class DriftFindingsTest {
     assertThat(accepting("").findings(node(MASTER, "tls-auth-clients-user=CN", closed), replicas))
         .isEmpty();
   }
-
-  @Test
-  void aFailedRewriteIsReportedWhileTheFileIsOn() {
-    String failed = "aof_last_bgrewrite_status:err ";
-    MasterFacts facts =
-        new GroupOfThree("none")
-            .with(MASTER, failed + "aof_enabled:1 aof_base_size:0")
-            .with(FIRST, failed + "aof_enabled:1 aof_base_size:88")
-            .with(SECOND, failed + "aof_enabled:0")
-            .facts();
-
-    assertThat(HealthVerdict.of(facts).findings())
-        .filteredOn(finding -> FindingCode.AOF_REWRITE_FAILED.is(finding.code()))
-        .satisfiesExactlyInAnyOrder(
-            first -> assertThat(first.text()).contains(MASTER.toString(), "would restart empty"),
-            later -> assertThat(later.text()).contains(FIRST.toString(), "keeps growing"));
-  }
 }

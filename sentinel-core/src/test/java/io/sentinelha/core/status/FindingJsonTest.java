@@ -25,8 +25,10 @@ final class FindingJsonTest {
         FindingCode.LEFT_ALONE
             .critical(
                 "text",
-                Remedy.of("either: ").then(commands.redis(node, "SET", "", "a b")).then(". Or"))
-            .withLastResort(commands.setPassword(), commands.sentinel("failover"))
+                Remedy.of("either: ")
+                    .then(commands.redis(node, "SET", "", "a b"))
+                    .then(". Or")
+                    .withLastResort(commands.setPassword(), commands.sentinel("failover")))
             .about(node)
             .causing(Impact.WRITES)
             .from(40);

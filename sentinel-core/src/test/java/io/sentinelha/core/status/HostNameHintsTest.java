@@ -20,7 +20,7 @@ final class HostNameHintsTest {
       new Observations.Network(Instant.EPOCH, Map.of(), OLD_ADDRESS, Map.of("db-0", "timed out"));
 
   private static Finding unlinked(String masterHost, Observations.Network network) {
-    return HealthVerdict.of(new GroupFixture(masterHost, "down").facts(network)).findings().stream()
+    return HealthChecks.of(new GroupFixture(masterHost, "down").facts(network)).findings().stream()
         .filter(finding -> finding.code().equals("replica-unlinked"))
         .findFirst()
         .orElseThrow();
@@ -55,7 +55,7 @@ final class HostNameHintsTest {
         new Observations("", false, Map.of(), Map.of(), n -> Optional.empty(), List.of(), DNS_DOWN);
 
     Finding cause =
-        HealthVerdict.of(new MasterFacts(engine.view(), engine.master(), engine.now(), observed))
+        HealthChecks.of(new MasterFacts(engine.view(), engine.master(), engine.now(), observed))
             .findings()
             .get(0);
 

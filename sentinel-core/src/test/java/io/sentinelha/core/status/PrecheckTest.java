@@ -93,7 +93,7 @@ final class PrecheckTest {
 
   private static List<Precheck.Item> check(Node... nodes) {
     List<Precheck.Item> items =
-        Precheck.of(
+        PromotionChecks.of(
             PrimarySettings.defaults(2),
             COMMANDS,
             new Endpoint("h", 1),

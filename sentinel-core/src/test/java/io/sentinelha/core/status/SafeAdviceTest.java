@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class SafeAdviceTest {
 
   private static Finding cause(MasterFacts facts) {
-    return HealthVerdict.of(facts).cause().orElseThrow();
+    return HealthChecks.of(facts).cause().orElseThrow();
   }
 
   @Test
@@ -63,7 +63,7 @@ final class SafeAdviceTest {
   @Test
   void aLosslessOutageAsksForTheMembersAndNotForANewReplica() {
     GroupOfThree group = new GroupOfThree("lossless");
-    assertThat(HealthVerdict.of(group.facts()).cause()).isEmpty();
+    assertThat(HealthChecks.of(group.facts()).cause()).isEmpty();
     group.engine.advance(60_000);
 
     assertThat(LosslessFindings.obstacle(group.engine.master()).orElseThrow().remedy())

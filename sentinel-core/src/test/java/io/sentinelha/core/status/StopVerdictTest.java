@@ -43,8 +43,8 @@ final class StopVerdictTest {
     assertThat(verdict(facts, FIRST).answer()).isEqualTo(StopVerdict.Answer.YES);
     assertThat(StopVerdict.ofAnyServer(facts.view(), facts.confirmations()).isNo()).isFalse();
     assertThat(facts.confirmations().switchoverTarget()).isEmpty();
-    assertThat(HealthVerdict.of(facts).cause()).isEmpty();
-    assertThat(HealthVerdict.of(facts).isWritableAfterFailover()).isTrue();
+    assertThat(HealthChecks.of(facts).cause()).isEmpty();
+    assertThat(HealthChecks.of(facts).isWritableAfterFailover()).isTrue();
   }
 
   @ParameterizedTest
@@ -70,8 +70,8 @@ final class StopVerdictTest {
     assertThat(verdict(facts, SECOND).isNo()).isTrue();
     assertThat(verdict(facts, MASTER).isNo()).isTrue();
     assertThat(facts.confirmations().successor().map(NodeView::address)).contains(SECOND);
-    assertThat(HealthVerdict.of(facts).isWritable()).isTrue();
-    assertThat(HealthVerdict.of(facts).cause().orElseThrow().code()).isEqualTo("writes-would-fail");
+    assertThat(HealthChecks.of(facts).isWritable()).isTrue();
+    assertThat(HealthChecks.of(facts).cause().orElseThrow().code()).isEqualTo("writes-would-fail");
   }
 
   @Test
@@ -108,8 +108,8 @@ final class StopVerdictTest {
   void aGuardThatNeedsEveryReplicaIsAdviceAndNoFault() {
     MasterFacts facts = new GroupOfThree("guarded").set("min-replicas-to-write", "2").facts();
 
-    assertThat(HealthVerdict.of(facts).cause()).isEmpty();
-    assertThat(HealthVerdict.of(facts).isWritableAfterFailover()).isFalse();
+    assertThat(HealthChecks.of(facts).cause()).isEmpty();
+    assertThat(HealthChecks.of(facts).isWritableAfterFailover()).isFalse();
     assertThat(verdict(facts, FIRST).isNo()).isTrue();
   }
 
@@ -117,7 +117,7 @@ final class StopVerdictTest {
   void connectedReplicasWithFullDisksAreACriticalFinding() {
     String full = "aof_last_write_status:err";
     HealthVerdict health =
-        HealthVerdict.of(new GroupOfThree("lossless").with(FIRST, full).with(SECOND, full).facts());
+        HealthChecks.of(new GroupOfThree("lossless").with(FIRST, full).with(SECOND, full).facts());
 
     assertThat(health.isWritable()).isFalse();
     assertThat(health.cause().orElseThrow())
