@@ -6,7 +6,7 @@ import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.core.status.Controls;
 import io.sentinelha.core.status.Overview;
-import io.sentinelha.core.status.RoleChecks;
+import io.sentinelha.core.status.health.RoleChecks;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

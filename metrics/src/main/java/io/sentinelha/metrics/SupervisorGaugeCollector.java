@@ -11,7 +11,7 @@ import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PeerView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
-import io.sentinelha.core.status.RoleChecks;
+import io.sentinelha.core.status.health.RoleChecks;
 import io.sentinelha.metrics.Gauges.Family;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;

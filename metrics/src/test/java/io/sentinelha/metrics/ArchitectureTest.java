@@ -30,7 +30,7 @@ final class ArchitectureTest {
           "io.sentinelha.core.status.HealthVerdict",
           "io.sentinelha.core.status.Overview",
           "io.sentinelha.core.status.Controls",
-          "io.sentinelha.core.status.RoleChecks",
+          "io.sentinelha.core.status.health.RoleChecks",
           "io.sentinelha.core.runtime.SupervisorObserver");
 
   private static final JavaClasses OURS =

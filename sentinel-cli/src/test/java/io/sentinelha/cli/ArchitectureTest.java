@@ -29,7 +29,7 @@ final class ArchitectureTest {
           // These only carry the text from a reply to a view.
           "io.sentinelha.core.engine.model.DataNode",
           "io.sentinelha.core.engine.machine.SupervisorViewBuilder",
-          "io.sentinelha.core.status.RedisSentinelState");
+          "io.sentinelha.core.status.report.RedisSentinelState");
 
   @Test
   void modulesDependOnThoseBelowThemAlone() {

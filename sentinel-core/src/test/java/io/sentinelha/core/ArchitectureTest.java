@@ -14,6 +14,8 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import io.sentinelha.core.status.HealthReport;
+import io.sentinelha.core.status.health.HealthChecks;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -25,6 +27,8 @@ final class ArchitectureTest {
 
   private static final String INFO = CORE + "info..";
   private static final String WHATIF = CORE + "whatif..";
+  private static final String FORECAST = CORE + "forecast..";
+  private static final String STATUS = CORE + "status";
   private static final String LIFECYCLE = CORE + "lifecycle..";
 
   /** Of java.lang: what waits, starts something, or tells the time or where the process runs. */
@@ -51,7 +55,7 @@ final class ArchitectureTest {
   void theEngineKnowsOnlyValuesOfTheJdkAndQuorum() {
     classes()
         .that()
-        .resideInAnyPackage(ENGINE, INFO, WHATIF, LIFECYCLE)
+        .resideInAnyPackage(ENGINE, INFO, WHATIF, FORECAST, LIFECYCLE)
         .should()
         .onlyDependOnClassesThat()
         .resideInAnyPackage(
@@ -69,6 +73,7 @@ final class ArchitectureTest {
             ENGINE,
             INFO,
             WHATIF,
+            FORECAST,
             LIFECYCLE)
         .check(OURS);
   }
@@ -80,7 +85,7 @@ final class ArchitectureTest {
         .resideInAPackage(ENGINE)
         .should()
         .dependOnClassesThat()
-        .resideInAPackage(WHATIF)
+        .resideInAnyPackage(WHATIF, FORECAST)
         .check(OURS);
   }
 
@@ -100,7 +105,7 @@ final class ArchitectureTest {
   void theEngineHasNoThreadsProcessesOrChanceOfItsOwn() {
     noClasses()
         .that()
-        .resideInAnyPackage(ENGINE, INFO, WHATIF, LIFECYCLE)
+        .resideInAnyPackage(ENGINE, INFO, WHATIF, FORECAST, LIFECYCLE)
         .should()
         .dependOnClassesThat(
             describe("touch the world", c -> WORLD.contains(c.getName()) || isExecutor(c)))
@@ -115,7 +120,7 @@ final class ArchitectureTest {
   void theEngineAsksNoClockAndMakesNothingUp() {
     noClasses()
         .that()
-        .resideInAnyPackage(ENGINE, INFO, WHATIF, LIFECYCLE)
+        .resideInAnyPackage(ENGINE, INFO, WHATIF, FORECAST, LIFECYCLE)
         .should()
         .callCodeUnitWhere(describe("ask for what only the shell may tell", this::asksTheWorld))
         .orShould()
@@ -150,6 +155,8 @@ final class ArchitectureTest {
         .definedBy(INFO)
         .layer("whatif")
         .definedBy(WHATIF)
+        .layer("forecast")
+        .definedBy(FORECAST)
         .layer("lifecycle")
         .definedBy(LIFECYCLE)
         .layer("acl")
@@ -189,9 +196,11 @@ final class ArchitectureTest {
         .whereLayer("history")
         .mayOnlyBeAccessedByLayers("runtime")
         .whereLayer("info")
-        .mayOnlyBeAccessedByLayers("whatif", "lifecycle", "status", "runtime")
+        .mayOnlyBeAccessedByLayers("whatif", "forecast", "lifecycle", "status", "runtime")
+        .whereLayer("forecast")
+        .mayOnlyBeAccessedByLayers("status", "command", "runtime")
         .whereLayer("whatif")
-        .mayOnlyBeAccessedByLayers("lifecycle", "status", "command", "runtime")
+        .mayOnlyBeAccessedByLayers("forecast", "lifecycle", "status", "command", "runtime")
         .whereLayer("lifecycle")
         .mayOnlyBeAccessedByLayers("command")
         .whereLayer("acl")
@@ -206,6 +215,29 @@ final class ArchitectureTest {
         .mayOnlyBeAccessedByLayers("membership", "runtime")
         .whereLayer("membership")
         .mayOnlyBeAccessedByLayers("command", "runtime")
+        .check(OURS);
+  }
+
+  /** The released {@code HealthReport.of} must stay where it is, and runs the checks. */
+  @Test
+  void theVocabularyOfFindingsKnowsNoCheck() {
+    layeredArchitecture()
+        .consideringOnlyDependenciesInAnyPackage(STATUS + "..")
+        .layer("vocabulary")
+        .definedBy(STATUS)
+        .layer("health")
+        .definedBy(STATUS + ".health")
+        .layer("nodeconfig")
+        .definedBy(STATUS + ".nodeconfig")
+        .layer("report")
+        .definedBy(STATUS + ".report")
+        .whereLayer("report")
+        .mayNotBeAccessedByAnyLayer()
+        .whereLayer("nodeconfig")
+        .mayNotBeAccessedByAnyLayer()
+        .whereLayer("health")
+        .mayOnlyBeAccessedByLayers("report")
+        .ignoreDependency(HealthReport.class, HealthChecks.class)
         .check(OURS);
   }
 

@@ -14,7 +14,7 @@ import io.sentinelha.core.engine.switchover.Objection;
 import io.sentinelha.core.engine.switchover.SwitchoverFacts;
 import io.sentinelha.core.status.Precheck;
 import io.sentinelha.core.status.Remedy;
-import io.sentinelha.core.status.SwitchoverObjections;
+import io.sentinelha.core.status.health.SwitchoverObjections;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.sentinelha.cli.query;
 import io.sentinelha.cli.client.CommandFailedException;
 import io.sentinelha.cli.client.SupervisorClient;
 import io.sentinelha.cli.client.SupervisorConnection;
-import io.sentinelha.core.status.RedisSentinelState;
+import io.sentinelha.core.status.report.RedisSentinelState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.sentinelha.cli.settings;
 
 import io.sentinelha.core.acl.AclRules;
-import io.sentinelha.core.status.AofReplay;
+import io.sentinelha.core.status.nodeconfig.AofReplay;
 import java.util.Optional;
 import java.util.function.Consumer;
 

@@ -6,7 +6,7 @@ import io.sentinelha.cli.client.NodeConnection;
 import io.sentinelha.cli.client.Progress;
 import io.sentinelha.core.acl.AclRules;
 import io.sentinelha.core.info.NodeFacts;
-import io.sentinelha.core.status.SettingDrift.NodeSettings;
+import io.sentinelha.core.status.nodeconfig.SettingDrift.NodeSettings;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.sentinelha.cli.settings;
 
-import io.sentinelha.core.status.SettingDrift;
+import io.sentinelha.core.status.nodeconfig.SettingDrift;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

@@ -3,7 +3,7 @@ package io.sentinelha.cli.standby;
 import io.sentinelha.cli.client.Amounts;
 import io.sentinelha.core.info.NodeFacts;
 import io.sentinelha.core.info.ServerVersion;
-import io.sentinelha.core.status.RdbCompatibility;
+import io.sentinelha.core.status.nodeconfig.RdbCompatibility;
 import io.sentinelha.quorum.standby.SourceFacts;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,8 +3,8 @@ package io.sentinelha.cli.standby;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.info.NodeFacts;
-import io.sentinelha.core.status.SettingDrift.NodeSettings;
-import io.sentinelha.core.status.UserDrift.Difference;
+import io.sentinelha.core.status.nodeconfig.SettingDrift.NodeSettings;
+import io.sentinelha.core.status.nodeconfig.UserDrift.Difference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -182,15 +182,15 @@ public final class Finding {
     return about(address.toString());
   }
 
-  Finding about(String what) {
+  public Finding about(String what) {
     return new Finding(severity, impact, code, what, text, since, remedy);
   }
 
-  Finding from(long moment) {
+  public Finding from(long moment) {
     return new Finding(severity, impact, code, subject, text, moment, remedy);
   }
 
-  Finding causing(Impact consequence) {
+  public Finding causing(Impact consequence) {
     return new Finding(severity, consequence, code, subject, text, since, remedy);
   }
 

@@ -509,11 +509,11 @@ public enum FindingCode {
     return Finding.of(Severity.ADVICE, wireName, text, remedy);
   }
 
-  Finding of(Severity severity, String text, String remedy) {
+  public Finding of(Severity severity, String text, String remedy) {
     return of(severity, text, Remedy.of(remedy));
   }
 
-  Finding of(Severity severity, String text, Remedy remedy) {
+  public Finding of(Severity severity, String text, Remedy remedy) {
     return Finding.of(severity, wireName, text, remedy);
   }
 

@@ -20,7 +20,7 @@ public final class FindingJson {
 
   private FindingJson() {}
 
-  static ObjectNode write(Finding finding, long now) {
+  public static ObjectNode write(Finding finding, long now) {
     return JsonNodeFactory.instance
         .objectNode()
         .put("severity", wireName(finding.severity()))

@@ -3,6 +3,7 @@ package io.sentinelha.core.status;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.core.status.Finding.Severity;
+import io.sentinelha.core.status.health.HealthChecks;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -52,7 +53,7 @@ public record HealthReport(
   }
 
   /** The findings about all masters and the supervisor, in the order in which they are shown. */
-  List<Finding> inOrder() {
+  public List<Finding> inOrder() {
     return Stream.concat(masters.stream().flatMap(v -> v.findings().stream()), own.stream())
         .sorted(Finding.WORST_FIRST)
         .toList();

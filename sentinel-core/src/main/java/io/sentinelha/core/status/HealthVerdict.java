@@ -41,7 +41,7 @@ public record HealthVerdict(PrimaryView master, List<Finding> findings) {
   }
 
   /** A guard that needs every replica is no fault, but it stops writes after any failover. */
-  boolean isWritableAfterFailover() {
+  public boolean isWritableAfterFailover() {
     return isFailoverPossible() && !has(FindingCode.GUARD_TIGHT.wireName());
   }
 
@@ -51,7 +51,7 @@ public record HealthVerdict(PrimaryView master, List<Finding> findings) {
   }
 
   /** 0 if the master is down, up to 4 if it is healthy. */
-  int rank() {
+  public int rank() {
     Optional<Severity> worst = cause().map(Finding::severity);
     return findings.stream()
         .filter(finding -> worst.equals(Optional.of(finding.severity())))

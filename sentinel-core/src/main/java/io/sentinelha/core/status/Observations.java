@@ -98,7 +98,7 @@ public record Observations(
         true);
   }
 
-  Confirmations.Evidence evidence() {
+  public Confirmations.Evidence evidence() {
     return new Confirmations.Evidence(offsets, minReplicas);
   }
 

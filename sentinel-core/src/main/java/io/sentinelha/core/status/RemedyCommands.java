@@ -8,10 +8,10 @@ import io.sentinelha.core.status.ShellCommand.Variable;
 public record RemedyCommands(String name, Credentials nodeLogin, Observations observed) {
 
   /** The password of the data nodes. */
-  static final Variable PASSWORD = new Variable("", "MASTER_PASSWORD");
+  public static final Variable PASSWORD = new Variable("", "MASTER_PASSWORD");
 
   /** The password with which replicas log in. */
-  static final Variable REPLICATION_PASSWORD = new Variable("", "REPLICATION_PASSWORD");
+  public static final Variable REPLICATION_PASSWORD = new Variable("", "REPLICATION_PASSWORD");
 
   /** Quotes an argument for a POSIX shell, if necessary. */
   public static String quote(String argument) {
@@ -24,7 +24,7 @@ public record RemedyCommands(String name, Credentials nodeLogin, Observations ob
   }
 
   /** {@code sentinel SUBCOMMAND MASTER ARGUMENT...}; the subcommand may include flags. */
-  ShellCommand sentinel(String subcommand, String... arguments) {
+  public ShellCommand sentinel(String subcommand, String... arguments) {
     return start(subcommand).with(arguments).withConnection(observed.connection());
   }
 
@@ -33,19 +33,19 @@ public record RemedyCommands(String name, Credentials nodeLogin, Observations ob
   }
 
   /** Makes all supervisors forget a replica or a supervisor. */
-  ShellCommand remove(String subcommand, Endpoint member) {
+  public ShellCommand remove(String subcommand, Endpoint member) {
     return observed.isRedisSentinel()
         ? sentinel("reset --all")
         : sentinel(subcommand, member.toString());
   }
 
   /** Changes a setting of this master on all its supervisors. */
-  ShellCommand set(String setting, Object value) {
+  public ShellCommand set(String setting, Object value) {
     return sentinel("set --all", setting, value.toString());
   }
 
   /** Gives all supervisors the password in MASTER_PASSWORD. */
-  ShellCommand setPassword() {
+  public ShellCommand setPassword() {
     return start("set --all")
         .with("auth-pass")
         .with(PASSWORD)
@@ -53,7 +53,7 @@ public record RemedyCommands(String name, Credentials nodeLogin, Observations ob
   }
 
   /** Sends a command to a data node. */
-  ShellCommand redis(Endpoint node, String... arguments) {
+  public ShellCommand redis(Endpoint node, String... arguments) {
     // Only the operator's profile has the certificates and a user with enough permissions.
     if (observed.nodesUseTls() || nodeLogin.user().isPresent()) {
       return sentinel("call", "--node", node.toString()).with("--").with(arguments).sentTo(node);
@@ -69,7 +69,7 @@ public record RemedyCommands(String name, Credentials nodeLogin, Observations ob
   }
 
   /** A remedy that changes a node now and, through its file, after a restart. */
-  static Remedy lasting(ShellCommand change) {
+  public static Remedy lasting(ShellCommand change) {
     return Remedy.of(
             "change the configuration file of " + change.node().orElseThrow() + ", and run: ")
         .then(change);

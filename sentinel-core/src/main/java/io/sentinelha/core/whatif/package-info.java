@@ -1,9 +1,6 @@
 /**
- * Forecasts the failure of a master or a zone by running a copy of the engine in simulated time,
- * and judges whether a server could stop.
- *
- * <p>It does no I/O and uses only the engine's public API. Package {@code command} calls it from
- * any thread.
+ * Judges from a group's present state which replicas confirm writes, and so whether a server could
+ * stop. Findings, hooks, switchovers and forecasts share these answers. It does no I/O.
  */
 @NullMarked
 package io.sentinelha.core.whatif;

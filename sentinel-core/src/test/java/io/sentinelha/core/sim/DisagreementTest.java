@@ -10,7 +10,7 @@ import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.status.FindingCode;
 import io.sentinelha.core.status.HealthReport;
 import io.sentinelha.core.status.HealthVerdict;
-import io.sentinelha.core.status.StatusJson;
+import io.sentinelha.core.status.report.StatusJson;
 import java.io.IOException;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;

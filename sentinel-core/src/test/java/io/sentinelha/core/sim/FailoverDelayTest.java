@@ -4,8 +4,8 @@ import static io.sentinelha.core.sim.SimulationRun.MASTER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.engine.Restraint;
+import io.sentinelha.core.forecast.WhatIf;
 import io.sentinelha.core.sim.SimulatedDataServer.StartupData;
-import io.sentinelha.core.whatif.WhatIf;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

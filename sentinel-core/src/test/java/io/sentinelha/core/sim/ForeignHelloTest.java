@@ -10,7 +10,7 @@ import io.sentinelha.core.engine.HelloMessage;
 import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.status.HealthReport;
-import io.sentinelha.core.status.StatusJson;
+import io.sentinelha.core.status.report.StatusJson;
 import io.sentinelha.quorum.Epoch;
 import java.util.List;
 import java.util.Optional;

@@ -12,7 +12,7 @@ import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.Restraint;
 import io.sentinelha.core.engine.WriteSafety;
 import io.sentinelha.core.status.HealthReport;
-import io.sentinelha.core.status.StatusJson;
+import io.sentinelha.core.status.report.StatusJson;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

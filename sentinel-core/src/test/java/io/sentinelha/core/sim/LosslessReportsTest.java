@@ -4,10 +4,10 @@ import static io.sentinelha.core.sim.SimulationRun.MASTER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.engine.Account;
+import io.sentinelha.core.forecast.Forecast;
+import io.sentinelha.core.forecast.WhatIf;
 import io.sentinelha.core.status.HealthReport;
-import io.sentinelha.core.status.StatusJson;
-import io.sentinelha.core.whatif.Forecast;
-import io.sentinelha.core.whatif.WhatIf;
+import io.sentinelha.core.status.report.StatusJson;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.core.forecast.Forecast;
+import io.sentinelha.core.forecast.WhatIf;
 import io.sentinelha.core.sim.SimulatedDataServer.SyncFault;
 import io.sentinelha.core.sim.check.LossWindowChecker;
-import io.sentinelha.core.whatif.Forecast;
-import io.sentinelha.core.whatif.WhatIf;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

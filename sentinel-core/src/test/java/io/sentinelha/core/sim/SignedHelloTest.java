@@ -16,7 +16,7 @@ import io.sentinelha.core.sim.fault.HelloForger;
 import io.sentinelha.core.sim.run.RunOutcome;
 import io.sentinelha.core.sim.run.SeedRun;
 import io.sentinelha.core.status.Finding;
-import io.sentinelha.core.status.HelloFindings;
+import io.sentinelha.core.status.health.HelloFindings;
 import io.sentinelha.quorum.Epoch;
 import io.sentinelha.testkit.Soak;
 import java.util.List;

@@ -8,7 +8,7 @@ import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.sim.SimulatedDataServer.StartupData;
 import io.sentinelha.core.status.HealthReport;
-import io.sentinelha.core.status.StatusJson;
+import io.sentinelha.core.status.report.StatusJson;
 import java.util.ArrayList;
 import java.util.List;
 

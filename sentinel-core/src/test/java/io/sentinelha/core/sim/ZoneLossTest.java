@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.sentinelha.core.forecast.Forecast;
+import io.sentinelha.core.forecast.Forecast.Outcome;
 import io.sentinelha.core.status.HealthReport;
-import io.sentinelha.core.status.StatusJson;
-import io.sentinelha.core.whatif.Forecast;
-import io.sentinelha.core.whatif.Forecast.Outcome;
+import io.sentinelha.core.status.report.StatusJson;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;

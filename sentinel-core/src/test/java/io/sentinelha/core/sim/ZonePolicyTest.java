@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.engine.EngineReply;
 import io.sentinelha.core.engine.Event;
-import io.sentinelha.core.whatif.Forecast;
-import io.sentinelha.core.whatif.WhatIf;
+import io.sentinelha.core.forecast.Forecast;
+import io.sentinelha.core.forecast.WhatIf;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

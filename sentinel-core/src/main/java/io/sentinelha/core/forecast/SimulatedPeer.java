@@ -1,0 +1,56 @@
+package io.sentinelha.core.forecast;
+
+import io.sentinelha.core.engine.Effect;
+import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.LinkRequest;
+import io.sentinelha.core.engine.NodeInfo;
+import io.sentinelha.core.engine.PrimarySettings;
+import io.sentinelha.core.engine.SupervisorView.PeerView;
+import io.sentinelha.core.whatif.Responsiveness;
+import java.util.Optional;
+
+/**
+ * A simulated peer. If it is reachable, it agrees that the master is down, unless in tilt, and
+ * votes for the first candidate, unless it has reported that it cannot vote.
+ */
+record SimulatedPeer(boolean isAlive, boolean abstains, boolean isInTilt)
+    implements SimulatedParty {
+
+  private static final String NO_VOTE = "*";
+
+  static SimulatedPeer asSeen(PeerView peer, PrimarySettings settings, long liveNow) {
+    return new SimulatedPeer(
+        Responsiveness.answers(peer.link(), peer.isDown(), settings.downAfterMillis(), liveNow),
+        !peer.votes(),
+        peer.isInTilt());
+  }
+
+  @Override
+  public Optional<Event> execute(Effect.Send send, long now) {
+    if (send.request() instanceof LinkRequest.Info) {
+      Optional<NodeInfo> info = Optional.of(NodeInfo.parse("sentinelha_version:"));
+      return Optional.of(new Event.InfoAnswered(send.link(), send.attempt(), info));
+    }
+    if (send.request() instanceof LinkRequest.PauseFailovers pause) {
+      return Optional.of(
+          new Event.FailoversPaused(
+              send.link(), send.attempt(), pause.masterId(), pause.stamp(), true));
+    }
+    if (send.request() instanceof LinkRequest.TellRole tell) {
+      return Optional.of(
+          new Event.RoleAnswered(
+              send.link(), send.attempt(), tell.masterId(), Optional.empty(), true));
+    }
+    if (send.request() instanceof LinkRequest.IsDown question) {
+      return Optional.of(
+          new Event.IsDownAnswered(
+              send.link(),
+              send.attempt(),
+              question.masterId(),
+              !isInTilt,
+              abstains ? NO_VOTE : question.candidate().orElse(NO_VOTE),
+              question.candidate().isPresent() && !abstains ? question.epoch() : 0));
+    }
+    throw new AssertionError("unexpected request to a peer: " + send.request());
+  }
+}

@@ -1,0 +1,240 @@
+package io.sentinelha.core.status.health;
+
+import io.sentinelha.core.engine.Eligibility;
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.LeftAlone;
+import io.sentinelha.core.engine.Role;
+import io.sentinelha.core.engine.SupervisorView.NodeView;
+import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.core.info.NodeFacts;
+import io.sentinelha.core.status.Finding;
+import io.sentinelha.core.status.FindingCode;
+import io.sentinelha.core.status.Remedy;
+import io.sentinelha.core.status.RoughDuration;
+import io.sentinelha.core.status.ShellCommand;
+import io.sentinelha.core.whatif.Confirmations;
+import java.util.Optional;
+
+/** Finds what is wrong with one replica. */
+final class ReplicaFindings {
+
+  private ReplicaFindings() {}
+
+  static Optional<Finding> of(MasterFacts facts, NodeView replica) {
+    PrimaryView master = facts.master();
+    boolean isStable = !master.node().isDown() && !master.isFailingOver() && replica.infoAt() >= 0;
+    Optional<Finding> otherGroup = LosslessFindings.otherGroup(master, replica);
+    Optional<Finding> found = Optional.empty();
+    if (replica.isDown()) {
+      found = Optional.of(down(facts, replica).from(failingSince(replica)));
+    } else if (otherGroup.isPresent()) {
+      found = otherGroup;
+    } else if (master.leftAlone().containsKey(replica.address())) {
+      found = Optional.of(leftAlone(facts, replica, master.leftAlone().get(replica.address())));
+    } else if (isStable && replica.reportedRole() == Role.PRIMARY) {
+      found =
+          Optional.of(SecondMasters.besideMaster(facts, replica).from(replica.reportedRoleSince()));
+    } else if (master.node().isDown() && SecondMasters.includes(facts.confirmations(), replica)) {
+      // The finding about the outage covers a replica that was promoted.
+      found =
+          Optional.of(SecondMasters.withoutData(replica))
+              .filter(any -> !SecondMasters.promotedByHand(facts).equals(Optional.of(replica)));
+    } else if (isStable && facts.confirmations().awaitsSource(replica)) {
+      // The finding about the standby's link covers a replica that still has the data.
+      found =
+          Optional.of(replica)
+              .filter(facts.confirmations()::lacksAllData)
+              .map(ReplicaFindings::empty);
+    } else if (isStable && !RoleChecks.follows(master, replica)) {
+      long since = replica.linkDownMillis() > 0 ? replica.infoAt() - replica.linkDownMillis() : -1;
+      found = Optional.of(unlinked(facts, replica).from(since));
+    } else if (replica.isIncomplete()) {
+      found =
+          Optional.of(
+              FindingCode.REPLICA_INCOMPLETE.warning(
+                  "replica "
+                      + replica.address()
+                      + " could not run a command or function library of the master, so it lacks data",
+                  "see its log for the command, and replace it with a server that supports it"));
+    }
+    return found
+        .map(f -> HostNameHints.ofReplica(facts, replica, f))
+        .or(
+            () ->
+                facts
+                    .confirmations()
+                    .stall(replica)
+                    .filter(any -> isStable)
+                    .map(why -> stalled(replica, why)))
+        .map(f -> f.about(replica.address()));
+  }
+
+  /** The engine marks every node as down again after a change of master, but keeps its link. */
+  private static long failingSince(NodeView replica) {
+    return Math.min(replica.downSince(), replica.link().lastValidReply());
+  }
+
+  private static Finding empty(NodeView replica) {
+    return FindingCode.REPLICA_UNLINKED.warning(
+        "replica "
+            + replica.address()
+            + " is empty, and cannot sync while the standby's link is down",
+        "repair the link; until then, restart no other server that would lose its data");
+  }
+
+  private static Finding stalled(NodeView replica, String why) {
+    String text = "replica " + replica.address() + " is connected, but " + why;
+    return Confirmations.cannotSave(replica)
+        ? FindingCode.REPLICA_SAVE_FAILED.warning(
+            text,
+            "free space on its disk, but delete none of its data files; or fix the "
+                + "error in its log")
+        : FindingCode.REPLICA_BEHIND.warning(
+            text, "wait; if this lasts, check its disk, its CPU and its network");
+  }
+
+  /** Whether the replica has acknowledged writes since this supervisor marked it as down. */
+  static boolean isMisaddressed(PrimaryView master, NodeView replica) {
+    Endpoint at = replica.address();
+
+    return replica.isDown()
+        && !replica.link().connected()
+        && !master.node().isDown()
+        && master.node().infoAt() > replica.downSince() + 2_000
+        && NodeFacts.of(master.node()).replication().listed().stream()
+            .filter(line -> line.host().equals(at.host()) && line.port() == at.port())
+            .anyMatch(line -> line.hasAcknowledgedIn(1));
+  }
+
+  private static Finding down(MasterFacts facts, NodeView replica) {
+    Endpoint at = replica.address();
+    Optional<String> refusal = Rejections.of(facts, replica);
+    if (refusal.isPresent()) {
+      boolean wasMaster = replica.infoAt() >= 0 && replica.reportedRole() == Role.PRIMARY;
+      return FindingCode.REPLICA_DOWN.of(
+          wasMaster ? Finding.Severity.CRITICAL : Finding.Severity.WARNING,
+          "%s is running but rejects the supervisors (%s); if it is a former master, it still accepts writes"
+              .formatted(at, refusal.get()),
+          Rejections.remedy(facts.refusal(at)));
+    }
+    if (isMisaddressed(facts.master(), replica)) {
+      return FindingCode.REPLICA_DOWN.warning(
+          "a replica is connected to the master, but cannot be reached at "
+              + at
+              + ", the address that it announces",
+          "correct its replica-announce-ip and replica-announce-port, or its bind and firewall");
+    }
+    String past =
+        facts
+            .observed()
+            .lastSwitch()
+            .apply(facts.master().name())
+            .filter(change -> change.former().equals(at.toString()))
+            .map(
+                change ->
+                    "; it was the master until the failover, whose cause was noticed "
+                        + RoughDuration.of(change.age().toMillis())
+                        + " ago")
+            .orElse("");
+    String text = "replica " + at + " is down" + past;
+    if (facts.master().node().isDown() || Confirmations.awaitsTerm(facts.master().node())) {
+      // Only a working master would show a removed replica to the supervisors again.
+      return FindingCode.REPLICA_DOWN.warning(text, "start it, so that it can replace the master");
+    }
+    return FindingCode.REPLICA_DOWN.warning(
+        text, Remedy.of("start it; if it is gone for good").withLastResort(remove(facts, replica)));
+  }
+
+  private static Finding leftAlone(MasterFacts facts, NodeView replica, LeftAlone reason) {
+    Endpoint at = replica.address();
+    Endpoint master = facts.master().address();
+    String text = at + " is not made a replica: " + reason.text();
+    if (reason == LeftAlone.IN_MONITOR_LINE) {
+      text +=
+          "; it has %s keys, and the master %s has %s keys"
+              .formatted(keys(replica), master, keys(facts.master().node()));
+    }
+    if (reason == LeftAlone.SPLIT_OFF) {
+      return FindingCode.LEFT_ALONE.warning(text, "wait until the master is healthy or replaced");
+    }
+    if (facts.master().standby().isStandby() && reason != LeftAlone.UNRELATED) {
+      return FindingCode.LEFT_ALONE.warning(
+          text,
+          Remedy.of(
+                  "keep it running, and write nothing to it. To make the node with the most data the head: ")
+              .then(facts.commands().sentinel("failover")));
+    }
+    Remedy discard =
+        Remedy.of("to erase its data and make it a replica: ").then(replicaOf(facts, at, master));
+    Finding.Severity severity = Finding.Severity.WARNING;
+    if (SecondMasters.includes(facts.confirmations(), replica)) {
+      severity = Finding.Severity.CRITICAL;
+      text += "; it takes writes besides the master";
+    }
+    return reason == LeftAlone.UNRELATED
+        ? FindingCode.LEFT_ALONE.warning(
+            text,
+            discard.then(". To take it out of the group").withLastResort(remove(facts, replica)))
+        : FindingCode.LEFT_ALONE
+            .warning(
+                text,
+                discard
+                    .then(". To make it the master, and erase the present master's data")
+                    .withLastResort(replicaOf(facts, master, at)))
+            .withSeverity(severity);
+  }
+
+  private static String keys(NodeView node) {
+    return node.keys().isPresent()
+        ? Long.toString(node.keys().getAsLong())
+        : "an unknown number of";
+  }
+
+  private static ShellCommand replicaOf(MasterFacts facts, Endpoint node, Endpoint master) {
+    return facts
+        .commands()
+        .redis(node, "REPLICAOF", master.host(), Integer.toString(master.port()));
+  }
+
+  private static Finding unlinked(MasterFacts facts, NodeView replica) {
+    PrimaryView master = facts.master();
+    Eligibility eligibility = master.eligibilityOf(replica);
+    String text =
+        "replica "
+            + replica.address()
+            + " does not replicate from the master"
+            + eligibility
+                .exclusion()
+                .map(why -> ", and cannot be promoted: " + why)
+                .or(() -> eligibility.doubt().map(why -> ", and may lack its data: " + why))
+                .orElse("");
+    Endpoint to = master.address();
+    if (replica.follows().filter(other -> !other.equals(to)).isPresent()) {
+
+      return FindingCode.REPLICA_UNLINKED.warning(
+          text,
+          Remedy.of(
+                  "wait for the supervisors to reconfigure it. To replace its data with "
+                      + "the master's now")
+              .withCommand(replicaOf(facts, replica.address(), to)));
+    }
+    Optional<String> progress = LoadingProgress.of(replica);
+    if (progress.isPresent()) {
+      return FindingCode.REPLICA_UNLINKED.warning(
+          "replica " + replica.address() + " " + progress.get(),
+          "wait; if it keeps starting over, check its log and the master's");
+    }
+    if (Confirmations.awaitsTerm(master.node())) {
+      return FindingCode.REPLICA_UNLINKED.warning(
+          text, "keep it running with its files: it waits for an elected master");
+    }
+    return FindingCode.REPLICA_UNLINKED.warning(
+        text,
+        "unless a full sync is running, check its log for a wrong masterauth, a"
+            + " network fault or an exceeded output buffer limit");
+  }
+
+  private static ShellCommand remove(MasterFacts facts, NodeView replica) {
+    return facts.commands().remove("remove-replica", replica.address());
+  }
+}

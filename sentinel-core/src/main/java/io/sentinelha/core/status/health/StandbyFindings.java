@@ -1,0 +1,240 @@
+package io.sentinelha.core.status.health;
+
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.Role;
+import io.sentinelha.core.engine.StandbyView;
+import io.sentinelha.core.engine.SupervisorView.NodeView;
+import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.core.status.Finding;
+import io.sentinelha.core.status.Finding.Impact;
+import io.sentinelha.core.status.FindingCode;
+import io.sentinelha.core.status.Remedy;
+import io.sentinelha.core.status.RoughDuration;
+import io.sentinelha.core.status.ShellCommand;
+import io.sentinelha.quorum.standby.LinkStatus;
+import io.sentinelha.quorum.standby.SourceFacts;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Finds what keeps a standby from following its source, and reports a stopped source. A supervisor
+ * cannot see the other site, so a command that changes a role is never offered for pasting.
+ */
+record StandbyFindings(MasterFacts facts, PrimaryView master, StandbyView standby) {
+
+  private static final long BEHIND_MILLIS = 30_000;
+
+  static List<Finding> of(MasterFacts facts) {
+    StandbyFindings check = new StandbyFindings(facts, facts.master(), facts.master().standby());
+    if (facts.confirmations().isStopped()) {
+      return List.of(check.stopped());
+    }
+    if (!check.standby.isStandby()) {
+      return List.of();
+    }
+    return Stream.of(
+            check.noAddress().or(check::following),
+            check.wrongSource(),
+            check.unfinishedSwitchover(),
+            check.incomplete(),
+            check.lossless())
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  /** For a head that replicates from anything but the link. A promotion would be the wrong cure. */
+  static Finding strayHead(MasterFacts facts) {
+    NodeView head = facts.master().node();
+    String text =
+        "the standby's head %s replicates from %s, which is not its standby-link"
+            .formatted(
+                head.address(), head.follows().map(Endpoint::toString).orElse("another server"));
+    Remedy correct =
+        Remedy.of("if the link is at that address: ")
+            .then(facts.commands().set("standby-link", "HOST:PORT"));
+    return facts
+        .master()
+        .settings()
+        .standbyLink()
+        .map(
+            link ->
+                FindingCode.STANDBY_DETACHED.critical(
+                    text,
+                    correct
+                        .then(". Otherwise attach the head to the link")
+                        .withCommand(
+                            facts
+                                .commands()
+                                .redis(
+                                    head.address(), "REPLICAOF", link.host(), "" + link.port()))))
+        .orElseGet(() -> FindingCode.STANDBY_DETACHED.critical(text, correct));
+  }
+
+  private Finding stopped() {
+    return FindingCode.SOURCE_STOPPED.warning(
+        "this group refuses writes, because a switchover to its standby has stopped it",
+        Remedy.of(
+                "run 'sentinel status' at the other site. If that is still a standby, run 'sentinel"
+                    + " standby switchover' there again, or add --abort. If it is the primary, shut"
+                    + " this group down, or replace this group's data with the other site's: ")
+            .then(role("follow", "--discard")));
+  }
+
+  private Optional<Finding> noAddress() {
+    if (master.settings().standbyLink().isPresent()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        FindingCode.STANDBY_NO_LINK
+            .critical(
+                "this standby has no standby-link, so its head could not be replaced",
+                Remedy.of("name the proxies' standby-port: ")
+                    .then(facts.commands().set("standby-link", "HOST:PORT")))
+            .causing(Impact.FAILOVER));
+  }
+
+  /** Other findings explain a head that is down, is being replaced or follows another server. */
+  private Optional<Finding> following() {
+    NodeView head = master.node();
+    if (head.isDown()
+        || head.infoAt() < 0
+        || head.reportedRole() != Role.PRIMARY
+        || master.isFailingOver()
+        || !standby.record().isSettled()) {
+      return Optional.empty();
+    }
+    if (standby.feed().isEmpty()) {
+      return Optional.of(writableHead());
+    }
+    StandbyView.Feed feed = standby.feed().get();
+    if (standby.link().isEmpty()) {
+      return Optional.of(noProxy(feed));
+    }
+    LinkStatus link = standby.link().get();
+    return feed.isUp() ? behind(link) : Optional.of(notStreaming(feed, link));
+  }
+
+  private Finding writableHead() {
+    return FindingCode.STANDBY_DETACHED.critical(
+        "the standby's head " + master.node().address() + " runs as a master, and can take writes",
+        "stop writing to it, and copy what you need. Within seconds, or when a pause ends, the"
+            + " supervisors attach it to the link, which erases those writes");
+  }
+
+  private Finding noProxy(StandbyView.Feed feed) {
+    return FindingCode.STANDBY_NO_LINK.warning(
+        "no proxy with a link reports to this supervisor, so "
+            + (feed.isUp() ? "the standby's lag is unknown" : "the standby receives nothing"),
+        "start the proxies, and check that they have standby-port, a source and this supervisor");
+  }
+
+  private Finding notStreaming(StandbyView.Feed feed, LinkStatus link) {
+    if (link.state() == LinkStatus.State.DIVERGED) {
+      return FindingCode.STANDBY_DIVERGED.critical(
+          "the link refuses to sync, and the standby keeps its data: " + link.reason(),
+          Remedy.of(
+                  "decide which site has the right data. To keep this group's, stop the applications"
+                      + " at the source, and run: ")
+              .then(role("promote"))
+              .then(". To erase it and copy the source: ")
+              .then(role("follow", "--discard")));
+    }
+    if (feed.isSyncing() || master.node().isLoading() || link.state() == LinkStatus.State.SYNCING) {
+      return FindingCode.STANDBY_SYNCING.warning(
+          "the standby's head is receiving or loading a snapshot",
+          "wait; if it keeps starting over, check its log and the proxy's");
+    }
+    boolean isUnused = link.state() == LinkStatus.State.IDLE;
+    String reason =
+        link.state() == LinkStatus.State.STREAMING ? "the head is not connected" : link.reason();
+    return FindingCode.STANDBY_LINK_DOWN
+        .warning(
+            "the standby's link is down: " + reason,
+            isUnused
+                ? "check in the head's log that it reaches %s, and that its masterauth is valid"
+                    .formatted(master.settings().standbyLink().orElseThrow())
+                : "repair that; the standby keeps its data, and then catches up. If the source is"
+                    + " lost for good, see the manual's second-site.md")
+        .from(feed.downSeconds() > 0 ? master.node().infoAt() - 1_000 * feed.downSeconds() : -1);
+  }
+
+  /** A connection to a source that has lost power stays open until it times out. */
+  private Optional<Finding> behind(LinkStatus link) {
+    String problem = link.source().problem();
+    Optional<Long> lag = standby.lagMillis(facts.now());
+    if (lag.map(millis -> millis < BEHIND_MILLIS).orElse(problem.isEmpty())) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        FindingCode.STANDBY_BEHIND.warning(
+            lag.map(millis -> "the standby is " + RoughDuration.of(millis) + " behind its source")
+                    .orElse("the standby's lag is unknown")
+                + (problem.isEmpty() ? "" : ": " + problem),
+            "check the source, the network between the sites, and the CPU of the head and the proxy"));
+  }
+
+  /** A proxy forwards its clients to its own source, whether or not the head uses its link. */
+  private Optional<Finding> wrongSource() {
+    List<SourceFacts> sources =
+        standby.links().stream().map(link -> link.status().source()).toList();
+    List<SourceFacts> usable =
+        sources.stream().filter(source -> source.problem().isEmpty()).toList();
+    String text;
+    if (sources.stream().anyMatch(s -> s.isReplica() && s.runId().equals(master.node().runId()))) {
+      text = "a proxy's source is this standby itself, so it receives and forwards nothing";
+    } else if (usable.stream().anyMatch(source -> source.isOtherThan(usable.get(0)))) {
+      text =
+          "the proxies name different sources, so some clients may write to the wrong one: "
+              + String.join(", ", usable.stream().map(SourceFacts::address).distinct().toList());
+    } else {
+      return Optional.empty();
+    }
+    return Optional.of(
+        FindingCode.STANDBY_WRONG_SOURCE.critical(
+            text,
+            "check source-server or source-sentinels in each proxy, and restart the one that is wrong"));
+  }
+
+  private Optional<Finding> unfinishedSwitchover() {
+    return standby
+        .link()
+        .filter(link -> link.source().isStopped())
+        .map(
+            link ->
+                FindingCode.STANDBY_UNFINISHED_SWITCHOVER.critical(
+                    "no site takes writes: the source is stopped, and this group is still a standby",
+                    Remedy.of("unless a switchover is running now, finish it: ")
+                        .then(role("switchover"))
+                        .then(". To let the source write again, add --abort")));
+  }
+
+  private Optional<Finding> incomplete() {
+    if (master.node().isDown() || !master.node().isIncomplete()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        FindingCode.STANDBY_INCOMPLETE.critical(
+            "the standby's head could not run a command or function library of the source, so it"
+                + " lacks data",
+            "see its log for the command, and set the standby up with servers that support it."
+                + " Only a full sync from the source brings the missing data"));
+  }
+
+  private Optional<Finding> lossless() {
+    if (!master.settings().isLossless()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        FindingCode.STANDBY_LOSSLESS
+            .critical(
+                "this standby is configured as lossless, which only a primary can be",
+                Remedy.of("lower the level until the group is a primary")
+                    .withCommand(facts.commands().set("write-safety", "guarded")))
+            .causing(Impact.FAILOVER));
+  }
+
+  private ShellCommand role(String subcommand, String... options) {
+    return facts.commands().sentinel("standby " + subcommand, options);
+  }
+}

@@ -1,0 +1,183 @@
+package io.sentinelha.core.status.nodeconfig;
+
+import static java.util.stream.Collectors.joining;
+
+import io.sentinelha.core.engine.AcceptedDifferences;
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.status.Finding;
+import io.sentinelha.core.status.FindingCode;
+import io.sentinelha.core.status.Precheck;
+import io.sentinelha.core.status.Remedy;
+import io.sentinelha.core.status.RemedyCommands;
+import io.sentinelha.core.status.ShellCommand;
+import io.sentinelha.core.status.nodeconfig.SettingDrift.NodeSettings;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Reports the settings and users in which replicas differ from their master, and those that would
+ * lose data at a restart.
+ *
+ * @param isGuarded whether the supervisors manage the settings of write-safety
+ * @param accepted the differences that are not reported, unless the present data would be lost
+ */
+public record DriftFindings(
+    RemedyCommands commands, boolean isGuarded, AcceptedDifferences accepted) {
+
+  private static final String SETTINGS = "settings";
+  static final String USERS = "users";
+
+  /** After a failover, the values that the operator chose may be those of the old master. */
+  private static final String COPY =
+      "copy the master's (if the replica is right, write --from for --to)";
+
+  /** The constructor of release 1.2.0. */
+  public DriftFindings(RemedyCommands commands, boolean isGuarded) {
+    this(commands, isGuarded, AcceptedDifferences.NONE);
+  }
+
+  /**
+   * A node's replies. What it refused or did not answer is empty, and differs from nothing.
+   *
+   * @param users the lines of ACL LIST
+   */
+  public record NodeReplies(
+      Endpoint address, boolean isPromotable, NodeSettings settings, List<String> users) {
+    @Override
+    public String toString() {
+      return "NodeReplies[" + address + "]"; // Without the hashes of passwords.
+    }
+  }
+
+  /** For status, metrics and doctor. A replica of priority 0 may differ on purpose. */
+  public List<Finding> findings(NodeReplies master, List<NodeReplies> replicas) {
+    List<Finding> found = new ArrayList<>();
+    AofReplayFindings.of(commands, Stream.concat(Stream.of(master), replicas.stream()).toList())
+        .ifPresent(found::add);
+    MissingLogins.of(commands, master, replicas).ifPresent(found::add);
+    for (NodeReplies replica : replicas) {
+      List<SettingDrift.Difference> settings = settings(master, replica);
+      // Accepting a difference does not end the finding while the data does not fit.
+      List<String> acceptable =
+          doesNotFit(master, replica)
+              ? List.of()
+              : settings.stream().map(SettingDrift.Difference::name).toList();
+      settingsText(master, replica, settings)
+          .map(text -> finding(FindingCode.SETTING_DRIFT, text, replica, SETTINGS, acceptable))
+          .ifPresent(found::add);
+      List<UserDrift.Difference> users = users(master, replica);
+      List<String> names =
+          users.stream().map(user -> AcceptedDifferences.user(user.user())).toList();
+      usersText(master.address(), replica.address(), users)
+          .map(text -> finding(FindingCode.ACL_USERS, text, replica, USERS, names))
+          .ifPresent(found::add);
+    }
+    return found;
+  }
+
+  private Finding finding(
+      FindingCode code, String text, NodeReplies replica, String part, List<String> acceptable) {
+    Remedy remedy = Remedy.of(COPY);
+    if (!acceptable.isEmpty()) {
+      remedy =
+          Remedy.of("if that is deliberate: ")
+              .then(commands.set(AcceptedDifferences.OPTION, accepted.with(acceptable)))
+              .then("; otherwise " + COPY);
+    }
+    return code.of(
+            replica.isPromotable() ? Finding.Severity.WARNING : Finding.Severity.ADVICE,
+            text,
+            remedy.withCommand(copy(commands, replica.address(), part)))
+        .about(replica.address());
+  }
+
+  private static ShellCommand copy(RemedyCommands commands, Endpoint replica, String part) {
+    return commands.sentinel("copy-config", "--only", part, "--to", replica.toString());
+  }
+
+  static Remedy remedyWithCommand(RemedyCommands commands, Endpoint replica, String part) {
+    return Remedy.of(COPY + ": ").then(copy(commands, replica, part));
+  }
+
+  /** For the checks before a switchover, which compare the users themselves. */
+  public List<Precheck.Item> precheck(NodeReplies master, List<NodeReplies> replicas) {
+    List<Precheck.Item> items = new ArrayList<>();
+    for (NodeReplies replica : replicas.stream().filter(NodeReplies::isPromotable).toList()) {
+      Endpoint at = replica.address();
+      List<SettingDrift.Difference> differences = settings(master, replica);
+      boolean blocks = dataLoss(master, replica, differences).isPresent();
+      Remedy remedy = remedyWithCommand(commands, at, SETTINGS);
+      settingsText(master, replica, differences)
+          .map(text -> FindingCode.SETTING_DRIFT.advice(text, remedy).about(at))
+          .ifPresent(finding -> items.add(Precheck.Item.ifMasterIs(at, finding, blocks)));
+    }
+    EarlyFullSync.of(commands, master, replicas).ifPresent(items::add);
+    LongSyncTimeout.of(commands, master).ifPresent(items::add);
+    return items;
+  }
+
+  /** The differences to report. */
+  private List<SettingDrift.Difference> settings(NodeReplies master, NodeReplies replica) {
+    boolean doesNotFit = doesNotFit(master, replica);
+    return SettingDrift.between(master.settings(), replica.settings(), isGuarded).stream()
+        .filter(
+            difference ->
+                (doesNotFit && difference.name().matches("maxmemory|databases"))
+                    || !accepted.covers(difference.name(), master.address(), replica.address()))
+        .toList();
+  }
+
+  private static boolean doesNotFit(NodeReplies master, NodeReplies replica) {
+    return SettingDrift.immediateLoss(master.settings(), replica.settings()).isPresent();
+  }
+
+  /** The loss that the reported differences cause, beyond what the operator has accepted. */
+  private static Optional<String> dataLoss(
+      NodeReplies master, NodeReplies replica, List<SettingDrift.Difference> reported) {
+    Map<String, String> tolerated = new HashMap<>(replica.settings().settings());
+    reported.forEach(difference -> tolerated.put(difference.name(), difference.wanted()));
+    return SettingDrift.dataLoss(
+        new NodeSettings(tolerated, master.settings().facts()), replica.settings());
+  }
+
+  private static Optional<String> settingsText(
+      NodeReplies master, NodeReplies replica, List<SettingDrift.Difference> differences) {
+    if (differences.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "settings on %s differ from those on the master %s: %s%s"
+            .formatted(
+                replica.address(),
+                master.address(),
+                differences.stream().map(Object::toString).collect(joining("; ")),
+                dataLoss(master, replica, differences)
+                    .map(loss -> ". As the master, " + loss)
+                    .orElse("")));
+  }
+
+  private List<UserDrift.Difference> users(NodeReplies master, NodeReplies replica) {
+    if (master.users().isEmpty() || replica.users().isEmpty()) {
+      return List.of();
+    }
+    return UserDrift.between(
+            master.users(), master.settings().facts(), replica.users(), replica.settings().facts())
+        .stream()
+        .filter(user -> !user.isAccepted(accepted, master.address(), replica.address()))
+        .toList();
+  }
+
+  static Optional<String> usersText(
+      Endpoint master, Endpoint replica, List<UserDrift.Difference> differences) {
+    return Optional.of(differences.stream().map(Object::toString).collect(joining(", ")))
+        .filter(all -> !all.isEmpty())
+        .map(
+            all ->
+                "ACL users on %s differ from those on the master %s: %s"
+                    .formatted(replica, master, all));
+  }
+}

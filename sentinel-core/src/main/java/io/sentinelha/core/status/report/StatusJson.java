@@ -1,0 +1,193 @@
+package io.sentinelha.core.status.report;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.sentinelha.core.engine.AcceptedDifferences;
+import io.sentinelha.core.engine.Account;
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.ProxyState;
+import io.sentinelha.core.engine.StandbyView;
+import io.sentinelha.core.engine.SupervisorView;
+import io.sentinelha.core.engine.SupervisorView.NodeView;
+import io.sentinelha.core.engine.SupervisorView.PeerView;
+import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.core.info.NodeFacts;
+import io.sentinelha.core.status.Finding;
+import io.sentinelha.core.status.FindingJson;
+import io.sentinelha.core.status.HealthReport;
+import io.sentinelha.core.status.HealthVerdict;
+import io.sentinelha.core.status.health.RoleChecks;
+import io.sentinelha.core.status.health.SecondMasters;
+import io.sentinelha.core.whatif.Confirmations;
+import io.sentinelha.core.whatif.StopVerdict;
+import io.sentinelha.quorum.standby.LinkStatus;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Renders one supervisor's status as JSON. The keys are a public API. */
+public record StatusJson(SupervisorView view, long now, Confirmations.Evidence evidence) {
+
+  /** Renders a report; {@code wallMillis} is the time of day. */
+  public static String of(HealthReport report, String version, long wallMillis) {
+    return of(report, Confirmations.Evidence.NONE, version, wallMillis);
+  }
+
+  /** The same, with what else is known about the replicas' confirmations. */
+  public static String of(
+      HealthReport report, Confirmations.Evidence evidence, String version, long wallMillis) {
+    SupervisorView view = report.view();
+    StatusJson status = new StatusJson(view, report.now(), evidence);
+    ObjectNode json = JsonNodeFactory.instance.objectNode();
+    json.put("apiVersion", "v1").put("kind", "SupervisorStatus");
+    json.put("id", view.myId()).put("version", version).put("connection", report.connection());
+    json.put("zone", orNull(view.identity().zone()));
+    json.put("timeMillis", wallMillis).put("epoch", view.currentEpoch().value());
+    // Two masters can have equal findings, and each has its own place.
+    IdentityHashMap<Finding, Integer> order = new IdentityHashMap<>();
+    report.inOrder().forEach(finding -> order.put(finding, order.size()));
+    status.findings(json, report.own(), order);
+    ArrayNode masters = json.putArray("masters");
+    report.masters().forEach(verdict -> status.master(masters.addObject(), verdict, order));
+    return json.toString();
+  }
+
+  private void master(
+      ObjectNode json, HealthVerdict verdict, IdentityHashMap<Finding, Integer> order) {
+    PrimaryView master = verdict.master();
+    int voters = view.voters(master);
+    boolean isReplaced = !master.address().equals(master.node().address());
+    json.put("name", master.name()).put("address", master.address().toString());
+    json.put("state", isReplaced ? "ok" : master.status()).put("failover", master.failover());
+    json.put("epoch", master.configEpoch().value());
+    json.put("voters", voters).put("usable", view.checkQuorum(master).usable());
+    json.put("pausedMillis", remainingPause(master));
+    json.put("role", verdict.role().wireName());
+    if (master.standby().isStandby()) {
+      standby(json.putObject("standby"), master);
+    }
+    ObjectNode settings = json.putObject("settings");
+    settings
+        .put("quorum", master.settings().quorum())
+        .put("down-after-milliseconds", master.settings().downAfterMillis())
+        .put("failover-timeout", master.settings().failoverTimeoutMillis())
+        .put("write-safety", wireName(master.settings().writeSafety()))
+        .put(AcceptedDifferences.OPTION, master.settings().acceptedDifferences().toString());
+    master.settings().zones().options().forEach(settings::put);
+    json.putObject("health")
+        .put("severity", verdict.cause().map(cause -> wireName(cause.severity())).orElse("ok"))
+        .put("writable", verdict.isWritable())
+        .put("failoverPossible", verdict.isFailoverPossible())
+        .put("writableAfterFailover", verdict.isWritableAfterFailover())
+        .put("rank", verdict.rank())
+        .put("cause", verdict.cause().map(Finding::code).orElse(null));
+    findings(json, verdict.findings(), order);
+    nodes(json.putArray("nodes"), master);
+    ArrayNode peers = json.putArray("supervisors");
+    for (PeerView peer : master.peers()) {
+      peers
+          .addObject()
+          .put("id", peer.runId())
+          .put("address", peer.address().toString())
+          .put("zone", orNull(master.zoneOf(peer.address())))
+          .put("state", peer.isDown() ? "down" : "ok")
+          .put("findsMasterDown", peer.saysPrimaryIsDown());
+    }
+    proxies(json.putArray("proxies"), master.proxies());
+    ArrayNode outage = json.putArray("outage");
+    for (Account.Moment moment : master.outage()) {
+      outage
+          .addObject()
+          .put("agoMillis", now - moment.at())
+          .put("what", wireName(moment.what()))
+          .put("subject", moment.subject())
+          .put("details", moment.details());
+    }
+  }
+
+  private void standby(ObjectNode json, PrimaryView master) {
+    StandbyView standby = master.standby();
+    Optional<LinkStatus> link = standby.link();
+    json.put("source", link.map(l -> orNull(l.source().address())).orElse(null))
+        .put("link", master.settings().standbyLink().map(Endpoint::toString).orElse(null))
+        .put("linked", standby.isLinked())
+        .put("linkState", link.map(l -> l.state().wireName()).orElse(null))
+        .put("lagMillis", standby.lagMillis(now).orElse(null))
+        .put("lagBytes", standby.lagBytes().orElse(null));
+  }
+
+  private @Nullable Long remainingPause(PrimaryView master) {
+    return master
+        .restraint()
+        .filter(r -> r.isPause() && r.until() > now)
+        .map(r -> r.until() - now)
+        .orElse(null);
+  }
+
+  private void nodes(ArrayNode json, PrimaryView master) {
+    Confirmations group = new Confirmations(master, evidence, now);
+    Map<Endpoint, Long> lags = RoleChecks.lags(master);
+    List<NodeView> all = new ArrayList<>(master.replicas());
+    all.add(master.node());
+    all.sort(
+        Comparator.comparing((NodeView node) -> !node.address().equals(master.address()))
+            .thenComparing(node -> node.address().toString()));
+    for (NodeView node : all) {
+      boolean isMaster = node.address().equals(master.address());
+      boolean isWaiting = group.awaitsSource(node) && !group.lacksAllData(node);
+      String linked = isMaster || isWaiting || RoleChecks.follows(master, node) ? "ok" : "unlinked";
+      StopVerdict stop = StopVerdict.of(view, group, node);
+      json.addObject()
+          .put("address", node.address().toString())
+          .put("zone", orNull(master.zoneOf(node.address())))
+          .put("role", isMaster ? "master" : "replica")
+          .put("state", node.isDown() ? "down" : linked)
+          .put("running", node.isRunning(now))
+          .put("version", NodeFacts.of(node).server().version().map(Object::toString).orElse(null))
+          .put("lagBytes", lags.get(node.address()))
+          .put("priority", node.priority())
+          .put("secondMaster", SecondMasters.includes(group, node))
+          .put("canStop", stop.answer().wireName())
+          .put("canStopReason", stop.reason())
+          .put("reportAgeMillis", age(node.infoAt()));
+    }
+  }
+
+  private void proxies(ArrayNode json, ProxyState proxies) {
+    List<ProxyState.Registration> all = new ArrayList<>(proxies.registered());
+    all.sort(Comparator.comparing(proxy -> proxy.status().address()));
+    for (ProxyState.Registration proxy : all) {
+      json.addObject()
+          .put("id", proxy.status().id())
+          .put("address", proxy.status().address())
+          .put("zone", orNull(proxy.status().zone()))
+          .put("clients", proxy.status().clients())
+          .put("reportAgeMillis", age(proxy.reportedAt()));
+    }
+  }
+
+  private void findings(
+      ObjectNode json, List<Finding> findings, IdentityHashMap<Finding, Integer> order) {
+    ArrayNode all = json.putArray("findings");
+    findings.forEach(
+        finding -> all.add(FindingJson.write(finding, now).put("order", order.get(finding))));
+  }
+
+  private static @Nullable String orNull(String text) {
+    return text.isEmpty() ? null : text;
+  }
+
+  private @Nullable Long age(long moment) {
+    return moment < 0 ? null : Math.max(0, now - moment);
+  }
+
+  private static String wireName(Enum<?> value) {
+    return value.name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+}
