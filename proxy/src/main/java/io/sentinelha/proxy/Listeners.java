@@ -8,6 +8,8 @@ import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.nio.NioChannelOption;
 import io.netty.channel.unix.UnixChannelOption;
+import io.sentinelha.proxy.link.LinkSession;
+import io.sentinelha.proxy.net.Channels;
 import io.sentinelha.proxy.session.SessionEffects.Incident;
 import io.sentinelha.resp.config.LongSetting;
 import io.sentinelha.resp.net.EventLoops;
@@ -117,7 +119,7 @@ final class Listeners {
     for (Channel open : TcpListeners.open(resources.io, bootstrap, bind(tls), (int) port.value())) {
       closersOf(service).add(() -> open.close().awaitUninterruptibly());
       log.info(
-          "{} of {}: {}", port.name(), service.section.name, ClientEntry.text(open.localAddress()));
+          "{} of {}: {}", port.name(), service.section.name, Channels.text(open.localAddress()));
     }
   }
 

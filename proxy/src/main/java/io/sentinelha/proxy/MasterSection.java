@@ -1,13 +1,13 @@
 package io.sentinelha.proxy;
 
+import io.sentinelha.proxy.link.SourceSection;
+import io.sentinelha.proxy.net.ServerDirectives;
 import io.sentinelha.proxy.routing.HostPort;
 import io.sentinelha.resp.command.OnExecFailure;
 import io.sentinelha.resp.config.LongSetting;
 import io.sentinelha.resp.config.Setting;
 import io.sentinelha.resp.config.Settings;
 import io.sentinelha.resp.config.TextSetting;
-import io.sentinelha.resp.lines.ConfigTokens;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -39,11 +39,11 @@ final class MasterSection {
       settings.add(TextSetting.oneOf("on-failure", "error", "error", "disconnect"));
   private final TextSetting onExecFailure = settings.add(OnExecFailure.setting());
   private final TextSetting sentinels =
-      settings.add(TextSetting.words("sentinels", "", MasterSection::checked));
+      settings.add(TextSetting.words("sentinels", "", ServerDirectives::checked));
   private final TextSetting sentinelUser = settings.add(TextSetting.of("sentinel-user", ""));
-  private final TextSetting sentinelPass = password(settings, "sentinel-pass");
+  private final TextSetting sentinelPass = ServerDirectives.password(settings, "sentinel-pass");
   private final TextSetting masterUser = settings.add(TextSetting.of("masteruser", ""));
-  private final TextSetting masterAuth = password(settings, "masterauth");
+  private final TextSetting masterAuth = ServerDirectives.password(settings, "masterauth");
 
   MasterSection(String name) {
     this.name = name;
@@ -53,31 +53,12 @@ final class MasterSection {
     return settings.add(LongSetting.of(directive, value, 0, 65535));
   }
 
-  static TextSetting password(Settings settings, String directive) {
-    TextSetting setting = TextSetting.of(directive, "");
-    settings.add(setting.secret());
-    return setting;
-  }
-
   private LongSetting millis(String directive, long value, long min) {
     return settings.add(LongSetting.time(directive, value, min, DAY_MILLIS, TimeUnit.MILLISECONDS));
   }
 
-  static String checked(String addresses) {
-    parse(addresses);
-    return addresses;
-  }
-
-  static List<HostPort> parse(String addresses) {
-    return Arrays.stream(addresses.split("[, ]+"))
-        .filter(text -> !text.isEmpty())
-        .map(HostPort::parse)
-        .distinct()
-        .toList();
-  }
-
   List<HostPort> supervisors() {
-    return parse(sentinels.value());
+    return ServerDirectives.parse(sentinels.value());
   }
 
   List<LongSetting> ports() {
@@ -131,19 +112,11 @@ final class MasterSection {
 
   /** The AUTH command for supervisors; empty if none is needed. */
   List<String> supervisorLogin() {
-    return login(sentinelUser, sentinelPass);
+    return ServerDirectives.login(sentinelUser, sentinelPass);
   }
 
   /** The AUTH command for the proxy's own server connections. Clients log in for themselves. */
   List<String> serverLogin() {
-    return login(masterUser, masterAuth);
-  }
-
-  static List<String> login(TextSetting user, TextSetting password) {
-    if (user.value().isEmpty() && password.value().isEmpty()) {
-      return List.of();
-    }
-    String name = user.value().isEmpty() ? "default" : user.value();
-    return List.of("AUTH", ConfigTokens.toBytes(name), ConfigTokens.toBytes(password.value()));
+    return ServerDirectives.login(masterUser, masterAuth);
   }
 }

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.netty.channel.EventLoop;
 import io.netty.handler.ssl.SslContext;
+import io.sentinelha.proxy.link.StandbyLink;
 import io.sentinelha.proxy.routing.Backend;
 import io.sentinelha.proxy.routing.HostPort;
 import io.sentinelha.proxy.routing.KnownSupervisors;
@@ -102,7 +103,8 @@ final class MasterService {
     this.holdMillis = router.holdMillis();
     this.link =
         section.source.isConfigured()
-            ? Optional.of(new StandbyLink(resources, section, router::linkPermit))
+            ? Optional.of(
+                new StandbyLink(resources, section.name, section.source, router::linkPermit))
             : Optional.empty();
     if (section.source.forwards.value()) {
       router.forwardWhileStandby();

@@ -5,6 +5,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.sentinelha.proxy.net.Channels;
 import io.sentinelha.proxy.routing.Backend;
 import io.sentinelha.proxy.routing.SessionRoute;
 import io.sentinelha.proxy.session.BufferBudget;
@@ -147,7 +148,7 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements Sessio
   ClientEntry entry() {
     String address =
         client.localAddress() instanceof InetSocketAddress
-            ? ClientEntry.text(client.remoteAddress())
+            ? Channels.text(client.remoteAddress())
             : group.service.section.unixSocket.value() + ":0";
     ServerConnection server = upstream.connection();
     return server != null && server.isOpen()
@@ -189,7 +190,8 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements Sessio
     boolean throttled = scarce && session.unsentBytes() > 0;
     boolean mustRead = throttled && canFreeMemory();
     boolean hasTurn = takeTurn(mustRead) && mustRead;
-    setAutoRead(client, upstream.hasEnded() || (throttled ? hasTurn : session.wantsClientData()));
+    Channels.setAutoRead(
+        client, upstream.hasEnded() || (throttled ? hasTurn : session.wantsClientData()));
     ServerConnection server = upstream.connection();
     if (server != null) {
       server.setReading(
@@ -228,13 +230,6 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements Sessio
     }
     wantsTurn = wanted;
     return wanted && group.turns.request(this, nowMillis());
-  }
-
-  /** Netty's setter is an atomic exchange, even if nothing changes. */
-  static void setAutoRead(Channel channel, boolean wanted) {
-    if (channel.config().isAutoRead() != wanted) {
-      channel.config().setAutoRead(wanted);
-    }
   }
 
   void flushLater() {

@@ -237,7 +237,10 @@ final class ProxyConfigReader implements StatementReader.Listener {
       if (socket.isEmpty() && ports.stream().allMatch(port -> port.value() == 0)) {
         problems.add(subject + "all ports are 0: set port, tls-port or unixsocket");
       }
-      master.source.problems(master).forEach(problem -> problems.add(subject + problem));
+      master
+          .source
+          .problems(master.waitReplicas.value())
+          .forEach(problem -> problems.add(subject + problem));
       for (LongSetting port : master.allPorts()) {
         String other = owners.put(port.value(), port.name() + " of master " + master.name);
         if (other != null && port.value() != 0) {

@@ -11,6 +11,7 @@ import io.netty.channel.IoEventLoopGroup;
 import io.netty.channel.RecvByteBufAllocator;
 import io.netty.handler.ssl.SslContext;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.sentinelha.proxy.net.Transport;
 import io.sentinelha.proxy.routing.HostPort;
 import io.sentinelha.proxy.session.BufferBudget;
 import io.sentinelha.resp.net.EventLoops;
@@ -25,7 +26,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The threads, limits and identity that all masters of one proxy share. */
-final class ProxyResources implements AutoCloseable {
+final class ProxyResources implements Transport, AutoCloseable {
   private static final int CONNECT_MILLIS = 2_000;
 
   final String id = UUID.randomUUID().toString().replace("-", "");
@@ -60,7 +61,13 @@ final class ProxyResources implements AutoCloseable {
     budget.setLimit(config.maxMemoryClients.value());
   }
 
-  long nowMillis() {
+  @Override
+  public EventLoop controlLoop() {
+    return control;
+  }
+
+  @Override
+  public long nowMillis() {
     return (System.nanoTime() - startNanos) / 1_000_000;
   }
 
@@ -72,13 +79,13 @@ final class ProxyResources implements AutoCloseable {
     config.masters.forEach(master -> master.source.refreshTls());
   }
 
-  /** For the group's own servers and supervisors; null without TLS. */
-  @Nullable SslContext outgoingTls() {
+  @Override
+  public @Nullable SslContext outgoingTls() {
     return outgoingTls;
   }
 
-  /** Looks up a name, and continues on the loop. */
-  void resolve(HostPort address, EventLoop loop, Consumer<InetSocketAddress> then) {
+  @Override
+  public void resolve(HostPort address, EventLoop loop, Consumer<InetSocketAddress> then) {
     resolver.execute(
         () -> {
           InetSocketAddress resolved = new InetSocketAddress(address.host(), address.port());
@@ -88,8 +95,8 @@ final class ProxyResources implements AutoCloseable {
         });
   }
 
-  /** Connects to a server or a supervisor. */
-  ChannelFuture connect(
+  @Override
+  public ChannelFuture connect(
       EventLoop loop, InetSocketAddress address, @Nullable SslContext tls, ChannelHandler handler) {
     Bootstrap bootstrap = new Bootstrap();
     keepAlive(bootstrap::option);

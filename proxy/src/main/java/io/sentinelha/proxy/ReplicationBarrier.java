@@ -2,6 +2,8 @@ package io.sentinelha.proxy;
 
 import io.netty.channel.EventLoop;
 import io.sentinelha.proxy.ConfirmationRounds.Outcome;
+import io.sentinelha.proxy.net.AdminConnection;
+import io.sentinelha.proxy.net.Channels;
 import io.sentinelha.proxy.routing.Backend;
 import io.sentinelha.proxy.session.ProxySession;
 import io.sentinelha.resp.RespValue;
@@ -168,7 +170,7 @@ final class ReplicationBarrier implements AdminConnection.Listener {
   @Override
   public void onClosed(String reason) {
     if (!wasOpen) {
-      connectFailures.record(ClientEntry.text(backend.socket()), reason);
+      connectFailures.record(Channels.text(backend.socket()), reason);
     }
     close();
     changed.run();

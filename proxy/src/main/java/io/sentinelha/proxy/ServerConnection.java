@@ -8,6 +8,7 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
+import io.sentinelha.proxy.net.Channels;
 import io.sentinelha.proxy.routing.Backend;
 import io.sentinelha.proxy.routing.SessionRoute;
 import io.sentinelha.proxy.routing.SessionRoute.Use;
@@ -136,7 +137,7 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Ups
     if (channel == null || !channel.isActive()) {
       if (failure != null) {
         group.service.connectFailures.record(
-            ClientEntry.text(backend.socket()), TcpListeners.reason(failure));
+            Channels.text(backend.socket()), TcpListeners.reason(failure));
       }
       upstream.retry();
     } else {
@@ -195,12 +196,12 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Ups
 
   /** The address that the server sees. */
   String localAddress() {
-    return channel == null ? "" : ClientEntry.text(channel.localAddress());
+    return channel == null ? "" : Channels.text(channel.localAddress());
   }
 
   void setReading(boolean wanted) {
     if (channel != null && channel.isRegistered()) {
-      ProxiedClient.setAutoRead(channel, wanted);
+      Channels.setAutoRead(channel, wanted);
     }
   }
 

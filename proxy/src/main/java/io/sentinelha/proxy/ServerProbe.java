@@ -1,5 +1,6 @@
 package io.sentinelha.proxy;
 
+import io.sentinelha.proxy.net.AdminConnection;
 import io.sentinelha.proxy.routing.Backend;
 import io.sentinelha.proxy.routing.HostPort;
 import io.sentinelha.proxy.routing.ServerReport;

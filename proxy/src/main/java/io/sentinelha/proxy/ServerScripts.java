@@ -1,6 +1,7 @@
 package io.sentinelha.proxy;
 
 import io.sentinelha.proxy.ScriptLoader.Outcome;
+import io.sentinelha.proxy.net.Channels;
 import io.sentinelha.proxy.routing.Backend;
 import java.util.List;
 import java.util.Set;
@@ -78,7 +79,7 @@ final class ServerScripts {
     if (outcome != Outcome.LOADED) {
       failed.warn(
           "Cannot load the clients' scripts into server {}, so EVALSHA may get NOSCRIPT: {}",
-          ClientEntry.text(server.socket()),
+          Channels.text(server.socket()),
           outcome == Outcome.REFUSED
               ? "it answers with NOPERM. Allow SCRIPT LOAD for masteruser"
               : "the connection ended early. Trying again");

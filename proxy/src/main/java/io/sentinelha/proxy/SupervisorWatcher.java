@@ -2,6 +2,8 @@ package io.sentinelha.proxy;
 
 import static io.sentinelha.resp.client.RespClient.text;
 
+import io.sentinelha.proxy.link.StandbyLink;
+import io.sentinelha.proxy.net.AdminConnection;
 import io.sentinelha.proxy.routing.HostPort;
 import io.sentinelha.proxy.routing.SupervisorReport;
 import io.sentinelha.resp.RespValue;

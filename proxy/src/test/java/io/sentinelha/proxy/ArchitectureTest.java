@@ -60,6 +60,17 @@ final class ArchitectureTest {
   }
 
   @Test
+  void theLinkKnowsNothingOfClients() {
+    noClasses()
+        .that()
+        .resideInAnyPackage("io.sentinelha.proxy.link", "io.sentinelha.proxy.net")
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage("io.sentinelha.proxy", SESSION)
+        .check(MODULE);
+  }
+
+  @Test
   void decisionsReadNoClock() {
     noClasses()
         .that()

@@ -61,7 +61,7 @@ public final class MasterRouter {
   private final Map<HostPort, Hold> holds = new HashMap<>();
   private final Map<HostPort, Server> servers = new HashMap<>();
   private Map<HostPort, String> replicas = Map.of();
-  private final RoleTracker roles = new RoleTracker();
+  private final ModeTracker roles = new ModeTracker();
 
   /** The master that the supervisors name. */
   private @Nullable HostPort head;

@@ -1,4 +1,4 @@
-package io.sentinelha.proxy;
+package io.sentinelha.proxy.link;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
@@ -9,6 +9,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.ByteToMessageDecoder;
+import io.sentinelha.proxy.net.Channels;
 import io.sentinelha.quorum.standby.LinkStatus.State;
 import io.sentinelha.quorum.standby.SyncVerdict;
 import io.sentinelha.quorum.view.Position;
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * source's place, and then relays what a {@link SourceFeed} receives.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // Every failure closes the channel.
-final class LinkSession extends ByteToMessageDecoder {
+public final class LinkSession extends ByteToMessageDecoder {
 
   private static final int MAX_REQUEST_BYTES = 16 << 10;
   private static final int MAX_HANDSHAKE_REQUESTS = 16;
@@ -54,7 +55,7 @@ final class LinkSession extends ByteToMessageDecoder {
   private @Nullable SourceFeed feed;
   private int requests;
 
-  LinkSession(StandbyLink link, Channel node) {
+  public LinkSession(StandbyLink link, Channel node) {
     this.link = link;
     this.node = node;
     link.sessions.add(this);
@@ -158,7 +159,7 @@ final class LinkSession extends ByteToMessageDecoder {
 
   /** May be called on any thread. */
   void connect(SyncVerdict.Allowed verdict) {
-    receivedAt = link.resources.nowMillis();
+    receivedAt = link.transport.nowMillis();
     server = Optional.of(verdict.server().address());
     node.eventLoop()
         .execute(
@@ -214,8 +215,8 @@ final class LinkSession extends ByteToMessageDecoder {
   }
 
   private void toControl(Runnable task) {
-    if (!link.resources.control.isShuttingDown()) {
-      link.resources.control.execute(task);
+    if (!link.transport.controlLoop().isShuttingDown()) {
+      link.transport.controlLoop().execute(task);
     }
   }
 
@@ -237,7 +238,7 @@ final class LinkSession extends ByteToMessageDecoder {
   public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
     fail(
         "the connection from "
-            + ClientEntry.text(node.remoteAddress()).replaceAll(":\\d+$", "")
+            + Channels.text(node.remoteAddress()).replaceAll(":\\d+$", "")
             + " failed: "
             + TcpListeners.reason(cause));
   }

@@ -1,5 +1,6 @@
-package io.sentinelha.proxy;
+package io.sentinelha.proxy.link;
 
+import io.sentinelha.proxy.net.Transport;
 import io.sentinelha.proxy.routing.HostPort;
 import io.sentinelha.quorum.standby.LinkPermit;
 import io.sentinelha.quorum.standby.LinkStatus;
@@ -26,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * LinkSession}s by the rules of {@link SyncRule}, and measures the lag.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // A survey handles its own failure.
-final class StandbyLink {
+public final class StandbyLink {
 
   private static final Logger log = LoggerFactory.getLogger(StandbyLink.class);
   private static final long SURVEY_MILLIS = 250;
@@ -47,12 +48,12 @@ final class StandbyLink {
 
   private record Refusal(State state, String reason, long at) {}
 
-  final ProxyResources resources;
+  final Transport transport;
   final SourceSection source;
   final Set<LinkSession> sessions = ConcurrentHashMap.newKeySet();
 
   /** The group's own master, which checks the logins; for any thread. */
-  volatile Optional<HostPort> head = Optional.empty();
+  public volatile Optional<HostPort> head = Optional.empty();
 
   private final String name;
   private final Supplier<Optional<LinkPermit>> permit;
@@ -69,23 +70,26 @@ final class StandbyLink {
   private long surveyedAt = -IDLE_SURVEY_MILLIS;
   private boolean isSurveying;
 
-  StandbyLink(
-      ProxyResources resources, MasterSection section, Supplier<Optional<LinkPermit>> permit) {
-    this.resources = resources;
-    this.source = section.source;
-    this.name = section.name;
+  public StandbyLink(
+      Transport transport,
+      String name,
+      SourceSection source,
+      Supplier<Optional<LinkPermit>> permit) {
+    this.transport = transport;
+    this.source = source;
+    this.name = name;
     this.permit = permit;
     source.refreshTls();
-    this.watcher = new SourceWatcher(resources, source);
+    this.watcher = new SourceWatcher(transport, source);
     this.survey = watcher.unknown();
   }
 
   /** Where the source's master is, as far as known. */
-  Optional<HostPort> sourceMaster() {
+  public Optional<HostPort> sourceMaster() {
     return survey.master();
   }
 
-  void tick(long now, boolean isStandby, long roleEpoch) {
+  public void tick(long now, boolean isStandby, long roleEpoch) {
     watcher.tick();
     if (!isSurveying && now - surveyedAt >= (isStandby ? SURVEY_MILLIS : IDLE_SURVEY_MILLIS)) {
       isSurveying = true;
@@ -103,7 +107,7 @@ final class StandbyLink {
 
   private void onSurvey(Optional<SourceSurvey> found, @Nullable Throwable failure) {
     isSurveying = false;
-    surveyedAt = resources.nowMillis();
+    surveyedAt = transport.nowMillis();
     if (found.isEmpty()) {
       log.error("Cannot survey the source of {}", name, failure);
       return;
@@ -151,7 +155,7 @@ final class StandbyLink {
 
   /** A node whose login is valid has sent PSYNC. */
   void request(LinkSession session, Optional<Position> position) {
-    decide(session, position, resources.nowMillis());
+    decide(session, position, transport.nowMillis());
   }
 
   private void decide(LinkSession session, Optional<Position> position, long askedAt) {
@@ -188,7 +192,7 @@ final class StandbyLink {
           reason,
           state == State.DIVERGED ? "; the standby keeps its data" : "");
     }
-    refusal = Optional.of(new Refusal(state, reason, resources.nowMillis()));
+    refusal = Optional.of(new Refusal(state, reason, transport.nowMillis()));
   }
 
   void onRelaying(String server, boolean isFullSync) {
@@ -197,8 +201,8 @@ final class StandbyLink {
         "The link of {} began a {} sync from {}", name, isFullSync ? "full" : "partial", server);
   }
 
-  LinkStatus status() {
-    long now = resources.nowMillis();
+  public LinkStatus status() {
+    long now = transport.nowMillis();
     long lagMillis = completeAt < 0 ? -1 : now - completeAt;
     Optional<LinkSession> session = leading();
     if (session.isPresent()) {
@@ -219,7 +223,7 @@ final class StandbyLink {
     return new LinkStatus(last.state, last.reason, -1, lagMillis, source.ports(), survey.facts());
   }
 
-  void close() {
+  public void close() {
     watcher.close();
     sessions.forEach(session -> session.refuse("the proxy stops"));
   }

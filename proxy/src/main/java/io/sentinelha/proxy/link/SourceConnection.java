@@ -1,5 +1,7 @@
-package io.sentinelha.proxy;
+package io.sentinelha.proxy.link;
 
+import io.sentinelha.proxy.net.AdminConnection;
+import io.sentinelha.proxy.net.Transport;
 import io.sentinelha.proxy.routing.HostPort;
 import io.sentinelha.resp.RespValue;
 import java.net.InetSocketAddress;
@@ -20,7 +22,7 @@ final class SourceConnection implements AdminConnection.Listener {
   private static final long TIMEOUT_MILLIS = 3_000;
   private static final long RETRY_MILLIS = 500;
 
-  private final ProxyResources resources;
+  private final Transport transport;
   private final SourceSection section;
   private final HostPort address;
   private final Supplier<List<String>> login;
@@ -35,11 +37,8 @@ final class SourceConnection implements AdminConnection.Listener {
   private String problem = "";
 
   SourceConnection(
-      ProxyResources resources,
-      SourceSection section,
-      HostPort address,
-      Supplier<List<String>> login) {
-    this.resources = resources;
+      Transport transport, SourceSection section, HostPort address, Supplier<List<String>> login) {
+    this.transport = transport;
     this.section = section;
     this.address = address;
     this.login = login;
@@ -56,8 +55,8 @@ final class SourceConnection implements AdminConnection.Listener {
 
   /** The reply; empty if there is no connection, or the reply is an error. */
   CompletableFuture<Optional<RespValue>> ask(String... command) {
-    if (connection == null && resources.nowMillis() >= retryAt) {
-      connection = new AdminConnection(resources, resources.control, this, section.tls());
+    if (connection == null && transport.nowMillis() >= retryAt) {
+      connection = new AdminConnection(transport, transport.controlLoop(), this, section.tls());
       connection.open(address);
     }
     return firstAttempt.thenCompose(any -> send(List.of(command)));
@@ -113,7 +112,7 @@ final class SourceConnection implements AdminConnection.Listener {
     problem = reason;
     connection = null;
     isReady = false;
-    retryAt = resources.nowMillis() + RETRY_MILLIS;
+    retryAt = transport.nowMillis() + RETRY_MILLIS;
     List<CompletableFuture<Optional<RespValue>>> unanswered = List.copyOf(pending);
     pending.clear();
     unanswered.forEach(answer -> answer.complete(Optional.empty()));

@@ -1,6 +1,7 @@
-package io.sentinelha.proxy;
+package io.sentinelha.proxy.link;
 
 import io.netty.handler.ssl.SslContext;
+import io.sentinelha.proxy.net.ServerDirectives;
 import io.sentinelha.proxy.routing.HostPort;
 import io.sentinelha.resp.config.BoolSetting;
 import io.sentinelha.resp.config.LongSetting;
@@ -16,14 +17,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The directives of one master's link to the source of a standby. */
-final class SourceSection {
+public final class SourceSection {
 
   private static final String PREFIX = "source-";
 
-  final LongSetting port;
-  final LongSetting tlsPort;
-  final TextSetting sentinels;
-  final BoolSetting forwards;
+  public final LongSetting port;
+  public final LongSetting tlsPort;
+  public final TextSetting sentinels;
+  public final BoolSetting forwards;
 
   private final TextSetting master;
   private final TextSetting server;
@@ -40,34 +41,34 @@ final class SourceSection {
   private final TlsSettings tls = TlsSettings.declare(tlsValues);
   private volatile @Nullable SslContext context;
 
-  SourceSection(Settings settings) {
+  public SourceSection(Settings settings) {
     port = settings.add(LongSetting.of("standby-port", 0, 0, 65535));
     tlsPort = settings.add(LongSetting.of("tls-standby-port", 0, 0, 65535));
-    sentinels = settings.add(TextSetting.words("source-sentinels", "", MasterSection::checked));
+    sentinels = settings.add(TextSetting.words("source-sentinels", "", ServerDirectives::checked));
     master = settings.add(TextSetting.of("source-master", ""));
     server = settings.add(TextSetting.phrase("source-server", "", SourceSection::checked));
     forwards = settings.add(new BoolSetting("source-forward", false));
     user = settings.add(TextSetting.of("source-user", ""));
-    password = MasterSection.password(settings, "source-pass");
+    password = ServerDirectives.password(settings, "source-pass");
     sentinelUser = settings.add(TextSetting.of("source-sentinel-user", ""));
-    sentinelPassword = MasterSection.password(settings, "source-sentinel-pass");
+    sentinelPassword = ServerDirectives.password(settings, "source-sentinel-pass");
     usesTls = settings.add(new BoolSetting("source-tls", false));
     for (String name : List.of("ca-cert-file", "cert-file", "key-file", "expected-peer-name")) {
       tlsDirectives.add(settings.add(TextSetting.phrase("source-tls-" + name, "", String::strip)));
     }
-    tlsDirectives.add(MasterSection.password(settings, "source-tls-key-file-pass"));
+    tlsDirectives.add(ServerDirectives.password(settings, "source-tls-key-file-pass"));
   }
 
   private static String checked(String address) {
     return address.isEmpty() ? address : HostPort.parse(address).toString();
   }
 
-  boolean isConfigured() {
+  public boolean isConfigured() {
     return !sentinels.value().isEmpty() || !server.value().isEmpty();
   }
 
   /** What is wrong with these directives together. */
-  List<String> problems(MasterSection section) {
+  public List<String> problems(long waitReplicas) {
     List<String> problems = new ArrayList<>();
     boolean listens = port.value() + tlsPort.value() > 0;
     if (!sentinels.value().isEmpty() && !server.value().isEmpty()) {
@@ -82,7 +83,7 @@ final class SourceSection {
     if (isConfigured() && !listens) {
       problems.add("the link has no port: set standby-port or tls-standby-port");
     }
-    if (forwards.value() && section.waitReplicas.value() > 0) {
+    if (forwards.value() && waitReplicas > 0) {
       problems.add(
           "wait-replicas cannot confirm writes at the source: remove it until the switchover");
     }
@@ -93,7 +94,7 @@ final class SourceSection {
   }
 
   /** Loads renewed certificates. It looks at files, so I/O threads must not call it. */
-  void refreshTls() {
+  public void refreshTls() {
     if (!usesTls.value()) {
       return;
     }
@@ -110,7 +111,7 @@ final class SourceSection {
   }
 
   /** Null without TLS. */
-  @Nullable SslContext tls() {
+  public @Nullable SslContext tls() {
     return context;
   }
 
@@ -121,32 +122,32 @@ final class SourceSection {
         .toList();
   }
 
-  List<HostPort> supervisors() {
-    return MasterSection.parse(sentinels.value());
+  public List<HostPort> supervisors() {
+    return ServerDirectives.parse(sentinels.value());
   }
 
   String masterName() {
     return master.value();
   }
 
-  Optional<HostPort> server() {
+  public Optional<HostPort> server() {
     return server.value().isEmpty()
         ? Optional.empty()
         : Optional.of(HostPort.parse(server.value()));
   }
 
   /** The AUTH command for the source's servers; empty if none is needed. */
-  List<String> serverLogin() {
+  public List<String> serverLogin() {
     return login(user, password);
   }
 
-  List<String> supervisorLogin() {
+  public List<String> supervisorLogin() {
     return login(sentinelUser, sentinelPassword);
   }
 
   /** A server before Redis 6 knows no users. */
   private static List<String> login(TextSetting user, TextSetting password) {
-    List<String> login = MasterSection.login(user, password);
+    List<String> login = ServerDirectives.login(user, password);
     return login.isEmpty() || !user.value().isEmpty() ? login : List.of("AUTH", login.get(2));
   }
 }

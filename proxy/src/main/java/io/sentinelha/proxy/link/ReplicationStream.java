@@ -1,4 +1,4 @@
-package io.sentinelha.proxy;
+package io.sentinelha.proxy.link;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 

@@ -1,4 +1,4 @@
-package io.sentinelha.proxy;
+package io.sentinelha.proxy.link;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
@@ -9,6 +9,7 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.sentinelha.proxy.net.Channels;
 import io.sentinelha.proxy.routing.HostPort;
 import io.sentinelha.proxy.session.InternalCommand;
 import io.sentinelha.quorum.standby.SyncVerdict;
@@ -65,7 +66,7 @@ final class SourceFeed extends ChannelInboundHandlerAdapter {
     handshake.addAll(capabilities);
     handshake.add(INFO);
     handshake.add(psync);
-    link.resources.resolve(
+    link.transport.resolve(
         HostPort.parse(verdict.server().address()), node.eventLoop(), this::connect);
   }
 
@@ -74,7 +75,7 @@ final class SourceFeed extends ChannelInboundHandlerAdapter {
       fail("its name cannot be resolved");
     } else if (!isClosed) {
       ChannelFuture attempt =
-          link.resources.connect(node.eventLoop(), address, link.source.tls(), this);
+          link.transport.connect(node.eventLoop(), address, link.source.tls(), this);
       channel = attempt.channel();
       attempt.addListener(
           done -> {
@@ -94,7 +95,7 @@ final class SourceFeed extends ChannelInboundHandlerAdapter {
   @Override
   public void channelRead(ChannelHandlerContext ctx, Object message) {
     ByteBuf data = (ByteBuf) message;
-    session.receivedAt = link.resources.nowMillis();
+    session.receivedAt = link.transport.nowMillis();
     try {
       while (stream == null && !isClosed && data.isReadable()) {
         readReply((char) data.readUnsignedByte());
@@ -208,7 +209,7 @@ final class SourceFeed extends ChannelInboundHandlerAdapter {
 
   void setReading(boolean wanted) {
     if (channel != null) {
-      ProxiedClient.setAutoRead(channel, wanted);
+      Channels.setAutoRead(channel, wanted);
     }
   }
 

@@ -1,4 +1,4 @@
-package io.sentinelha.proxy;
+package io.sentinelha.proxy.net;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
 
 /** One connection for the proxy's own commands. It is used on its event loop only. */
 @SuppressWarnings("FutureReturnValueIgnored") // Every failure ends in onClosed.
-final class AdminConnection extends ByteToMessageDecoder {
-  interface Listener {
+public final class AdminConnection extends ByteToMessageDecoder {
+  public interface Listener {
     void onOpened(InetSocketAddress remote);
 
     /** Called once, unless {@link #close} came first. Outstanding commands get no reply. */
@@ -40,7 +40,7 @@ final class AdminConnection extends ByteToMessageDecoder {
     default void onPush(List<RespValue> items) {}
   }
 
-  private final ProxyResources resources;
+  private final Transport transport;
   private final EventLoop loop;
   private final Listener listener;
   private final @Nullable SslContext encryption;
@@ -51,30 +51,27 @@ final class AdminConnection extends ByteToMessageDecoder {
   private boolean closed;
   private long waitingSince;
 
-  AdminConnection(ProxyResources resources, EventLoop loop, Listener listener) {
-    this(resources, loop, listener, resources.outgoingTls());
+  public AdminConnection(Transport transport, EventLoop loop, Listener listener) {
+    this(transport, loop, listener, transport.outgoingTls());
   }
 
-  AdminConnection(
-      ProxyResources resources,
-      EventLoop loop,
-      Listener listener,
-      @Nullable SslContext encryption) {
+  public AdminConnection(
+      Transport transport, EventLoop loop, Listener listener, @Nullable SslContext encryption) {
     this.encryption = encryption;
-    this.resources = resources;
+    this.transport = transport;
     this.loop = loop;
     this.listener = listener;
   }
 
-  void open(HostPort address) {
-    resources.resolve(address, loop, this::open);
+  public void open(HostPort address) {
+    transport.resolve(address, loop, this::open);
   }
 
-  void open(InetSocketAddress address) {
+  public void open(InetSocketAddress address) {
     if (address.isUnresolved()) {
       fail("the host name cannot be resolved");
     } else if (!closed) {
-      ChannelFuture attempt = resources.connect(loop, address, encryption, this);
+      ChannelFuture attempt = transport.connect(loop, address, encryption, this);
       channel = attempt.channel();
       attempt.addListener(
           done -> {
@@ -108,24 +105,24 @@ final class AdminConnection extends ByteToMessageDecoder {
   }
 
   /** The IP address at which the other side sees this process, unless it is translated. */
-  String localHost() {
+  public String localHost() {
     return channel != null && channel.localAddress() instanceof InetSocketAddress local
         ? local.getAddress().getHostAddress()
         : "?";
   }
 
-  boolean isOpen() {
+  public boolean isOpen() {
     return open;
   }
 
   /** Whether it is open, and has no TLS handshake left to finish. */
-  boolean isEstablished() {
+  public boolean isEstablished() {
     SslHandler tls = channel == null ? null : channel.pipeline().get(SslHandler.class);
     return open && (tls == null || tls.handshakeFuture().isSuccess());
   }
 
   /** Sends a command whose arguments have one character per byte. */
-  void call(List<String> args, Consumer<RespValue> then) {
+  public void call(List<String> args, Consumer<RespValue> then) {
     write(args, then);
     if (channel != null) {
       channel.flush();
@@ -133,10 +130,10 @@ final class AdminConnection extends ByteToMessageDecoder {
   }
 
   /** Queues a command that leaves with the next {@link #call}. */
-  void write(List<String> args, Consumer<RespValue> then) {
+  public void write(List<String> args, Consumer<RespValue> then) {
     if (open && channel != null) {
       if (outstanding.isEmpty()) {
-        waitingSince = resources.nowMillis();
+        waitingSince = transport.nowMillis();
       }
       outstanding.add(then);
       channel.write(Unpooled.wrappedBuffer(InternalCommand.encode(args)));
@@ -144,8 +141,8 @@ final class AdminConnection extends ByteToMessageDecoder {
   }
 
   /** Gives the connection up if a reply has been outstanding for too long. */
-  void checkTimeout(long millis) {
-    if (!outstanding.isEmpty() && resources.nowMillis() - waitingSince > millis) {
+  public void checkTimeout(long millis) {
+    if (!outstanding.isEmpty() && transport.nowMillis() - waitingSince > millis) {
       fail("no reply within " + millis + " ms");
     }
   }
@@ -158,7 +155,7 @@ final class AdminConnection extends ByteToMessageDecoder {
       if (value.isEmpty()) {
         return;
       }
-      waitingSince = resources.nowMillis();
+      waitingSince = transport.nowMillis();
       if (value.get() instanceof RespValue.Push push && !isConfirmation(push)) {
         listener.onPush(push.items());
       } else if (!outstanding.isEmpty()) {
@@ -184,14 +181,14 @@ final class AdminConnection extends ByteToMessageDecoder {
     fail(TcpListeners.reason(cause));
   }
 
-  void fail(String reason) {
+  public void fail(String reason) {
     if (!closed) {
       close();
       listener.onClosed(reason);
     }
   }
 
-  void close() {
+  public void close() {
     closed = true;
     open = false;
     outstanding.clear();

@@ -1,8 +1,9 @@
-package io.sentinelha.proxy;
+package io.sentinelha.proxy.link;
 
 import static io.sentinelha.resp.client.RespClient.elements;
 import static io.sentinelha.resp.client.RespClient.text;
 
+import io.sentinelha.proxy.net.Transport;
 import io.sentinelha.proxy.routing.HostPort;
 import io.sentinelha.quorum.standby.SourceFacts;
 import io.sentinelha.quorum.standby.SourceServer;
@@ -31,7 +32,7 @@ final class SourceWatcher {
 
   private record Master(SourceInfo info, boolean isStopped) {}
 
-  private final ProxyResources resources;
+  private final Transport transport;
   private final SourceSection section;
   private final Map<HostPort, SourceConnection> sentinels = new LinkedHashMap<>();
   private final Map<HostPort, SourceConnection> servers = new HashMap<>();
@@ -40,12 +41,12 @@ final class SourceWatcher {
   private boolean hasSentinel;
   private long roleEpoch = -1;
 
-  SourceWatcher(ProxyResources resources, SourceSection section) {
-    this.resources = resources;
+  SourceWatcher(Transport transport, SourceSection section) {
+    this.transport = transport;
     this.section = section;
     this.master = section.server();
     for (HostPort at : section.supervisors()) {
-      sentinels.put(at, new SourceConnection(resources, section, at, section::supervisorLogin));
+      sentinels.put(at, new SourceConnection(transport, section, at, section::supervisorLogin));
     }
   }
 
@@ -63,7 +64,7 @@ final class SourceWatcher {
   /** One survey runs at a time. */
   CompletableFuture<SourceSurvey> survey(long inEpoch) {
     roleEpoch = inEpoch;
-    long began = resources.nowMillis();
+    long began = transport.nowMillis();
     return all(sentinels.values().stream().map(this::askSentinel).toList())
         .thenCompose(this::askMaster)
         .thenCompose(
@@ -166,7 +167,7 @@ final class SourceWatcher {
 
   private SourceConnection server(HostPort address) {
     return servers.computeIfAbsent(
-        address, at -> new SourceConnection(resources, section, at, section::serverLogin));
+        address, at -> new SourceConnection(transport, section, at, section::serverLogin));
   }
 
   private SourceSurvey summarize(Optional<Master> found, List<SourceInfo> others, long began) {

@@ -1,4 +1,4 @@
-package io.sentinelha.proxy;
+package io.sentinelha.proxy.link;
 
 import io.sentinelha.proxy.routing.HostPort;
 import io.sentinelha.quorum.standby.SourceFacts;

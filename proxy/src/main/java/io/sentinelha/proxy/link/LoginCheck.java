@@ -1,6 +1,7 @@
-package io.sentinelha.proxy;
+package io.sentinelha.proxy.link;
 
 import io.netty.channel.EventLoop;
+import io.sentinelha.proxy.net.AdminConnection;
 import io.sentinelha.proxy.routing.HostPort;
 import io.sentinelha.resp.RespValue;
 import java.net.InetSocketAddress;
@@ -44,7 +45,7 @@ final class LoginCheck implements AdminConnection.Listener {
     this.link = link;
     this.loop = loop;
     this.login = login;
-    this.connection = new AdminConnection(link.resources, loop, this);
+    this.connection = new AdminConnection(link.transport, loop, this);
   }
 
   /** Calls back once, with the reason if the login is refused. */
@@ -63,7 +64,7 @@ final class LoginCheck implements AdminConnection.Listener {
   public void onOpened(InetSocketAddress remote) {
     if (!login.isEmpty()) {
       connection.write(login, this::require);
-    } else if (link.resources.config.tlsReplication.value()) {
+    } else if (link.transport.outgoingTls() != null) {
       connection.write(List.of("RESET"), this::require); // The proxy's certificate may be a login.
     }
     connection.call(PROBE, this::onProbed);

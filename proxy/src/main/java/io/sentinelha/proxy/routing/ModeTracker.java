@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Follows a group's role through its supervisors' reports. */
-final class RoleTracker {
+final class ModeTracker {
 
   private record Received(RoleReport report, long at) {}
 
