@@ -3,7 +3,7 @@ package io.sentinelha.proxy;
 import io.sentinelha.proxy.link.SourceSection;
 import io.sentinelha.proxy.net.ServerDirectives;
 import io.sentinelha.proxy.routing.HostPort;
-import io.sentinelha.resp.command.OnExecFailure;
+import io.sentinelha.resp.OnExecFailure;
 import io.sentinelha.resp.config.LongSetting;
 import io.sentinelha.resp.config.Setting;
 import io.sentinelha.resp.config.Settings;
@@ -37,7 +37,8 @@ final class MasterSection {
 
   private final TextSetting onFailure =
       settings.add(TextSetting.oneOf("on-failure", "error", "error", "disconnect"));
-  private final TextSetting onExecFailure = settings.add(OnExecFailure.setting());
+  private final TextSetting onExecFailure =
+      settings.add(TextSetting.oneOf("on-exec-failure", "auto", "auto", "disconnect", "error"));
   private final TextSetting sentinels =
       settings.add(TextSetting.words("sentinels", "", ServerDirectives::checked));
   private final TextSetting sentinelUser = settings.add(TextSetting.of("sentinel-user", ""));
@@ -103,7 +104,7 @@ final class MasterSection {
   }
 
   OnExecFailure onExecFailure() {
-    return OnExecFailure.of(onExecFailure);
+    return OnExecFailure.of(onExecFailure.value());
   }
 
   boolean usesReplicas() {

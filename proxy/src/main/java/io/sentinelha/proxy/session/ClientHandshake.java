@@ -2,7 +2,7 @@ package io.sentinelha.proxy.session;
 
 import static io.sentinelha.proxy.session.CommandClassifier.keyword;
 
-import io.sentinelha.resp.command.OnExecFailure;
+import io.sentinelha.resp.OnExecFailure;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

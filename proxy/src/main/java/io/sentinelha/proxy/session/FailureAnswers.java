@@ -1,6 +1,6 @@
 package io.sentinelha.proxy.session;
 
-import io.sentinelha.resp.command.OnExecFailure.Answer;
+import io.sentinelha.resp.OnExecFailure.Answer;
 
 /** Applies {@code on-failure} and {@code on-exec-failure} to one session. */
 record FailureAnswers(SessionContext session) {

@@ -1,6 +1,6 @@
 package io.sentinelha.proxy.session;
 
-import io.sentinelha.resp.command.OnExecFailure;
+import io.sentinelha.resp.OnExecFailure;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 

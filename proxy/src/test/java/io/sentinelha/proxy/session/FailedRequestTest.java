@@ -7,7 +7,7 @@ import static io.sentinelha.proxy.session.ProxyReplies.QUEUED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.proxy.session.ServerInfo.Trait;
-import io.sentinelha.resp.command.OnExecFailure;
+import io.sentinelha.resp.OnExecFailure;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.sentinelha.resp.command.OnExecFailure;
+import io.sentinelha.resp.OnExecFailure;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.sentinelha.proxy.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.resp.command.OnExecFailure;
+import io.sentinelha.resp.OnExecFailure;
 import io.sentinelha.testkit.Soak;
 import java.util.List;
 import java.util.Map;

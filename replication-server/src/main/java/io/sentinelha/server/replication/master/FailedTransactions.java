@@ -1,9 +1,9 @@
 package io.sentinelha.server.replication.master;
 
 import io.sentinelha.resp.CommandError;
+import io.sentinelha.resp.OnExecFailure;
+import io.sentinelha.resp.OnExecFailure.Answer;
 import io.sentinelha.resp.command.ClientLibrary;
-import io.sentinelha.resp.command.OnExecFailure;
-import io.sentinelha.resp.command.OnExecFailure.Answer;
 import io.sentinelha.resp.server.Command;
 import io.sentinelha.resp.server.LinkRole;
 import io.sentinelha.resp.server.ServerClient;
@@ -24,7 +24,7 @@ record FailedTransactions(ReplicationSettings settings) {
     if (!isExec(command)) {
       return Answer.ERROR;
     }
-    return OnExecFailure.of(settings.onExecFailure)
+    return OnExecFailure.of(settings.onExecFailure.value())
         .answerFor(
             ClientLibrary.of(client).name(),
             client.protocol() == 3,

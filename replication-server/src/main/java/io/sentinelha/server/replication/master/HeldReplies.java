@@ -1,6 +1,6 @@
 package io.sentinelha.server.replication.master;
 
-import io.sentinelha.resp.command.OnExecFailure.Answer;
+import io.sentinelha.resp.OnExecFailure.Answer;
 import io.sentinelha.resp.server.ServerClient;
 import io.sentinelha.resp.server.loop.OutputGate;
 import java.nio.charset.StandardCharsets;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
-import io.sentinelha.resp.command.OnExecFailure.Answer;
+import io.sentinelha.resp.OnExecFailure.Answer;
 import io.sentinelha.resp.server.Command;
 import io.sentinelha.resp.server.LinkRole;
 import io.sentinelha.resp.server.ServerClient;

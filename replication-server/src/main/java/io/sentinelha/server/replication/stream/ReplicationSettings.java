@@ -1,6 +1,5 @@
 package io.sentinelha.server.replication.stream;
 
-import io.sentinelha.resp.command.OnExecFailure;
 import io.sentinelha.resp.config.BoolSetting;
 import io.sentinelha.resp.config.LongSetting;
 import io.sentinelha.resp.config.Setting;
@@ -57,7 +56,8 @@ public final class ReplicationSettings {
   public final LongSetting syncReadsTimeout = add(LongSetting.of("sync-reads-timeout", 0, 0, MAX));
 
   /** With sync-replicas, what a client gets for an EXEC that is unconfirmed or refused. */
-  public final TextSetting onExecFailure = add(OnExecFailure.setting());
+  public final TextSetting onExecFailure =
+      add(TextSetting.oneOf("on-exec-failure", "auto", "auto", "disconnect", "error"));
 
   /** Seconds after which an absent replica leaves the replica set; 0 = never. */
   public final LongSetting memberTimeout = add(LongSetting.of("sync-member-timeout", 60, 0, MAX));

@@ -1,6 +1,4 @@
-package io.sentinelha.resp.command;
-
-import io.sentinelha.resp.config.TextSetting;
+package io.sentinelha.resp;
 
 /**
  * The directive {@code on-exec-failure}: how a client learns that its transaction has failed.
@@ -34,12 +32,8 @@ public enum OnExecFailure {
     EARLY_ERROR
   }
 
-  public static TextSetting setting() {
-    return TextSetting.oneOf("on-exec-failure", "auto", "auto", "disconnect", "error");
-  }
-
-  public static OnExecFailure of(TextSetting setting) {
-    return switch (setting.value()) {
+  public static OnExecFailure of(String value) {
+    return switch (value) {
       case "disconnect" -> DISCONNECT;
       case "error" -> ERROR;
       default -> AUTO;
