@@ -7,7 +7,6 @@ import io.sentinelha.core.engine.StandbyView;
 import io.sentinelha.core.status.Finding;
 import io.sentinelha.core.status.HealthReport;
 import io.sentinelha.core.status.HealthVerdict;
-import io.sentinelha.quorum.standby.GroupRole;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +46,7 @@ record HealthCollector(Supplier<HealthReport> source) implements MultiCollector 
       Labels name = Labels.of(Gauges.MASTER, verdict.master().name());
       role.add(1, name.add("role", verdict.role().wireName()));
       // The other roles refuse writes on purpose, and an alert on this gauge must not fire.
-      if (verdict.role() == GroupRole.Kind.PRIMARY) {
+      if (verdict.role().takesWrites()) {
         writable.add(verdict.isWritable() ? 1 : 0, name);
       }
       StandbyView standby = verdict.master().standby();

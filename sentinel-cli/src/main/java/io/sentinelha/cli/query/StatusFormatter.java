@@ -80,7 +80,7 @@ record StatusFormatter(PrintWriter out, boolean hasColours, Terminal terminal) {
 
   /** Prints nothing if every group is a primary. */
   void roles(GroupStatusReplies survey) {
-    RoleLines.of(survey.views().values().stream().map(views -> views.get(0).master()).toList())
+    ModeLines.of(survey.views().values().stream().map(views -> views.get(0).master()).toList())
         .forEach(line -> terminal.println(out, TextValidator.visible(line)));
   }
 

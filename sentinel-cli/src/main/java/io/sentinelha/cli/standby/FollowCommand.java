@@ -65,10 +65,10 @@ final class FollowCommand extends ClientCommand {
 
   @Override
   public Integer call() {
-    RoleClient group = new RoleClient(target, master.get(), new Progress(err()));
+    ModeClient group = new ModeClient(target, master.get(), new Progress(err()));
     List<SupervisorClient> supervisors = group.all();
     requireSettings(group, supervisors);
-    RoleStatus status = group.settled();
+    ModeStatus status = group.settled();
     Optional<SourceFacts> seen = group.surveyedSince(status).link().map(LinkStatus::source);
     // Waiting would erase this primary as soon as someone promoted its standby, as for a drill.
     if (status.role() == Kind.PRIMARY && seen.filter(SourceFacts::isReplica).isPresent()) {
@@ -93,7 +93,7 @@ final class FollowCommand extends ClientCommand {
     return report(group.name() + " is a standby, and follows", group.link().source(), false);
   }
 
-  private static void requireSettings(RoleClient group, List<SupervisorClient> supervisors) {
+  private static void requireSettings(ModeClient group, List<SupervisorClient> supervisors) {
     String link = group.status().linkAddress();
     for (SupervisorClient each : supervisors) {
       if (link.isEmpty() || !group.statusAt(each).linkAddress().equals(link)) {
@@ -113,7 +113,7 @@ final class FollowCommand extends ClientCommand {
   }
 
   /** Fails unless the group can follow; returns what that would destroy. */
-  private Optional<String> check(RoleClient group, RoleStatus status, SourceFacts source) {
+  private Optional<String> check(ModeClient group, ModeStatus status, SourceFacts source) {
     if (source.isStopped() && !status.role().isStandby()) {
       throw new CommandFailedException(
           "nothing was changed: a switchover has stopped the source %s, so this group probably has the newer data. To go back, run this command at the source instead"

@@ -39,8 +39,8 @@ final class PromoteCommand extends ClientCommand {
 
   @Override
   public Integer call() {
-    RoleClient group = new RoleClient(target, master.get(), new Progress(err()));
-    RoleStatus status = group.settled();
+    ModeClient group = new ModeClient(target, master.get(), new Progress(err()));
+    ModeStatus status = group.settled();
     if (status.role() == Kind.PRIMARY) {
       return report(
           group.name() + " is a primary already; its master is " + group.awaitMaster() + ".",
@@ -61,12 +61,12 @@ final class PromoteCommand extends ClientCommand {
     return report(group.name() + " is a primary; its master is " + head + ".", status);
   }
 
-  private static String risk(RoleStatus status) {
-    if (status.role() == Kind.STOPPED) {
+  private static String risk(ModeStatus status) {
+    if (status.role().stopsWrites()) {
       return "a switchover has stopped this group, and its standby may have newer data and take writes too";
     }
     String state;
-    if (status.role() == Kind.SEEDING) {
+    if (status.role().mayDiscardData()) {
       state = "the standby has never finished a sync";
     } else if (status.completeMillis() < 0) {
       state = "this supervisor does not know when the standby last had all of the source's data";
@@ -85,7 +85,7 @@ final class PromoteCommand extends ClientCommand {
         + " writes that this group never gets";
   }
 
-  private int report(String line, RoleStatus before) {
+  private int report(String line, ModeStatus before) {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("master", master.get());
     fields.put("formerRole", before.role().wireName());

@@ -30,7 +30,7 @@ final class Source implements AutoCloseable {
 
   private final SupervisorClient client;
   private final SourceFacts facts;
-  private final Optional<RoleClient> supervised;
+  private final Optional<ModeClient> supervised;
   private final Nodes nodes;
   private List<SupervisorClient> supervisors = List.of();
 
@@ -40,7 +40,7 @@ final class Source implements AutoCloseable {
     boolean isLone = facts.sentinels().isEmpty();
     this.supervised =
         !isLone && keepsRole()
-            ? Optional.of(new RoleClient(client, facts.name(), progress))
+            ? Optional.of(new ModeClient(client, facts.name(), progress))
             : Optional.empty();
     this.nodes =
         isLone ? Nodes.of(client, client.endpoint(), List.of()) : Nodes.of(client, facts.name());
@@ -128,8 +128,8 @@ final class Source implements AutoCloseable {
       }
       return;
     }
-    RoleClient group = supervised.get();
-    RoleStatus status = group.settled();
+    ModeClient group = supervised.get();
+    ModeStatus status = group.settled();
     if (status.role() == Kind.PRIMARY) {
       group.change(status, Kind.STOPPED);
     }
@@ -148,9 +148,9 @@ final class Source implements AutoCloseable {
       save();
       return;
     }
-    RoleClient group = supervised.get();
+    ModeClient group = supervised.get();
     // A new record also supersedes a stop that an interrupted command has only begun.
-    RoleStatus status = group.settled();
+    ModeStatus status = group.settled();
     boolean isDone = status.role().isStandby();
     while (!isDone) {
       status = group.change(status, Kind.PRIMARY);
@@ -159,8 +159,8 @@ final class Source implements AutoCloseable {
     awaitMaster(group, false);
   }
 
-  private void awaitMaster(RoleClient group, boolean isStopped) {
-    Poll poll = Poll.every(RoleClient.INTERVAL).atMost(RoleClient.PATIENCE);
+  private void awaitMaster(ModeClient group, boolean isStopped) {
+    Poll poll = Poll.every(ModeClient.INTERVAL).atMost(ModeClient.PATIENCE);
     while (guardOf(master()).isStopped() != isStopped) {
       group.pause(poll, "the source's supervisors have not changed " + REPLICAS + " on its master");
     }

@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /** Waits until every running node of a standby follows the source, and says what it waits for. */
-record SyncWait(RoleClient group) {
+record SyncWait(ModeClient group) {
 
   private static final Duration INTERVAL = Duration.ofMillis(250);
 
@@ -19,9 +19,9 @@ record SyncWait(RoleClient group) {
 
   void await(Duration timeout) {
     Poll poll = Poll.every(INTERVAL).atMost(timeout);
-    Poll stuck = Poll.every(INTERVAL).atMost(RoleClient.PATIENCE);
+    Poll stuck = Poll.every(INTERVAL).atMost(ModeClient.PATIENCE);
     while (true) {
-      RoleStatus status = group.status();
+      ModeStatus status = group.status();
       Optional<String> obstacle = obstacle(status, poll.elapsed().toSeconds());
       if (obstacle.isEmpty()) {
         return;
@@ -49,13 +49,13 @@ record SyncWait(RoleClient group) {
     }
   }
 
-  private Optional<String> obstacle(RoleStatus status, long seconds) {
+  private Optional<String> obstacle(ModeStatus status, long seconds) {
     if (!status.role().isStandby()) {
       throw new CommandFailedException("another command has changed the role meanwhile");
     }
     long rounded = seconds - seconds % REMINDER_SECONDS;
     String time = rounded > 0 ? " (" + rounded + " s so far)" : "";
-    if (!status.isLinked() || status.role() == Kind.SEEDING) {
+    if (!status.isLinked() || status.role().mayDiscardData()) {
       return Optional.of(
           status
               .link()
@@ -84,7 +84,7 @@ record SyncWait(RoleClient group) {
     }
   }
 
-  private static String describe(LinkStatus link, RoleStatus status, String time) {
+  private static String describe(LinkStatus link, ModeStatus status, String time) {
     return switch (link.state()) {
       case SYNCING, STREAMING ->
           "the head %s copies %s from %s%s"

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
  * promoted, and resumes only after a new role record has ruled out that promotion. So whatever
  * interrupts them, at most one group takes writes.
  */
-record TakeOver(RoleClient group, Nodes own, Source source) {
+record TakeOver(ModeClient group, Nodes own, Source source) {
 
   /** The proxies go on after this time if the command is killed. */
   private static final Duration HOLD = Duration.ofSeconds(5);
@@ -26,8 +26,8 @@ record TakeOver(RoleClient group, Nodes own, Source source) {
    * @param unsaved gets each server of the source that a restart would let write again
    * @return whether the group was promoted
    */
-  boolean run(RoleStatus from, Duration timeout, Consumer<Endpoint> unsaved) {
-    Poll poll = Poll.every(RoleClient.INTERVAL).atMost(timeout);
+  boolean run(ModeStatus from, Duration timeout, Consumer<Endpoint> unsaved) {
+    Poll poll = Poll.every(ModeClient.INTERVAL).atMost(timeout);
     while (!group.hold(HOLD)) {
       group.pause(poll, "the proxies have not finished their clients' requests");
     }
@@ -63,8 +63,8 @@ record TakeOver(RoleClient group, Nodes own, Source source) {
   }
 
   /** Lets the source write again; returns false and changes nothing if the group was promoted. */
-  static boolean abort(RoleClient group, Source source) {
-    RoleStatus status = group.settled();
+  static boolean abort(ModeClient group, Source source) {
+    ModeStatus status = group.settled();
     if (!status.role().isStandby() || !group.change(status, status.role()).role().isStandby()) {
       return false;
     }

@@ -81,8 +81,8 @@ final class TakeOverCommand extends ClientCommand {
 
   @Override
   public Integer call() {
-    RoleClient group = new RoleClient(target, master.get(), new Progress(err()));
-    RoleStatus status = group.settled();
+    ModeClient group = new ModeClient(target, master.get(), new Progress(err()));
+    ModeStatus status = group.settled();
     if (status.role() == Kind.PRIMARY && hasStoppedSource(group, status)) {
       if (aborts) {
         throw finished();
@@ -106,7 +106,7 @@ final class TakeOverCommand extends ClientCommand {
   }
 
   /** Tells a finished switchover from a command that was given the profiles the wrong way round. */
-  private boolean hasStoppedSource(RoleClient group, RoleStatus status) {
+  private boolean hasStoppedSource(ModeClient group, ModeStatus status) {
     Optional<SourceFacts> facts =
         status.link().map(LinkStatus::source).filter(source -> source.problem().isEmpty());
     if (facts.isEmpty()) {
@@ -123,14 +123,14 @@ final class TakeOverCommand extends ClientCommand {
             .formatted(master.get()));
   }
 
-  private CommandFailedException notAStandby(RoleStatus status) {
+  private CommandFailedException notAStandby(ModeStatus status) {
     return new CommandFailedException(
         "nothing was changed: %s is %s, and not a standby. Run this command with the standby's profile, and give the source's as --source-profile"
             .formatted(
-                master.get(), status.role() == Kind.STOPPED ? "a stopped source" : "a primary"));
+                master.get(), status.role().stopsWrites() ? "a stopped source" : "a primary"));
   }
 
-  private int abort(RoleClient group, Source source) {
+  private int abort(ModeClient group, Source source) {
     if (dryRun) {
       return report(
           "dry-run", "The source " + source.master().address() + " would take writes again.");
@@ -145,7 +145,7 @@ final class TakeOverCommand extends ClientCommand {
             .formatted(source.master().address(), group.name()));
   }
 
-  private int switchOver(RoleClient group, Source source) {
+  private int switchOver(ModeClient group, Source source) {
     group.await(TakeOverCommand::whyNotCurrent);
     source.requireStoppable(isForced);
     try (Nodes own = Nodes.of(target, group.name())) {
@@ -158,7 +158,7 @@ final class TakeOverCommand extends ClientCommand {
       return report("dry-run", "The checks have passed. In a switchover, " + plan + ".");
     }
     Consent.SCRIPTS_PROCEED.require(plan, yes);
-    RoleStatus from = group.await(TakeOverCommand::whyNotCurrent);
+    ModeStatus from = group.await(TakeOverCommand::whyNotCurrent);
     InterruptHook hook = InterruptHook.install(() -> warn("interrupted: " + UNFINISHED));
     try (Nodes own = Nodes.of(target, group.name())) {
       takeOver(group, own, source, from);
@@ -172,7 +172,7 @@ final class TakeOverCommand extends ClientCommand {
             .formatted(group.name(), head, source.master().address()));
   }
 
-  private static String whyNotCurrent(RoleStatus status) {
+  private static String whyNotCurrent(ModeStatus status) {
     Optional<LinkStatus> link = status.link();
     if (status.role() != Kind.STANDBY
         || status.isChanging()
@@ -214,7 +214,7 @@ final class TakeOverCommand extends ClientCommand {
     checks.objections().forEach(this::warn);
   }
 
-  private void takeOver(RoleClient group, Nodes own, Source source, RoleStatus from) {
+  private void takeOver(ModeClient group, Nodes own, Source source, ModeStatus from) {
     String why = "the standby has changed meanwhile, or no majority of its supervisors agreed";
     try {
       if (new TakeOver(group, own, source)

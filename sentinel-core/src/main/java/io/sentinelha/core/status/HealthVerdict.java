@@ -30,7 +30,7 @@ public record HealthVerdict(PrimaryView master, List<Finding> findings) {
   }
 
   public boolean isWritable() {
-    return role() == GroupRole.Kind.PRIMARY
+    return role().takesWrites()
         && findings.stream()
             .noneMatch(f -> f.impact() == Impact.OUTAGE || f.impact() == Impact.WRITES);
   }

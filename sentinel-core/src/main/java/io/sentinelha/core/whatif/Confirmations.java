@@ -133,7 +133,7 @@ public final class Confirmations {
   public boolean isStopped() {
     GroupRole role = master.standby().record().chosen();
     if (!role.equals(GroupRole.NONE)) {
-      return role.kind() == GroupRole.Kind.STOPPED;
+      return role.kind().stopsWrites();
     }
     return master.settings().enforcedGuard().isOn()
         ? master.standby().isMarked()

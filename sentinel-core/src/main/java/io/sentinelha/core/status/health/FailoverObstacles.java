@@ -19,7 +19,6 @@ import io.sentinelha.core.status.RoughDuration;
 import io.sentinelha.core.status.ShellCommand;
 import io.sentinelha.core.whatif.Confirmations;
 import io.sentinelha.quorum.Ballot;
-import io.sentinelha.quorum.standby.GroupRole;
 import io.sentinelha.quorum.view.Report;
 import java.util.ArrayList;
 import java.util.List;
@@ -161,7 +160,7 @@ record FailoverObstacles(
         && view.isVoter(view.myId())
         && !master.settings().isLossless()
         && master.settings().standbyLink().isEmpty()
-        && master.standby().kind() == GroupRole.Kind.PRIMARY
+        && master.standby().kind().takesWrites()
         && LosslessFindings.report(master.node()).flatMap(Report::view).isEmpty();
   }
 

@@ -6,7 +6,6 @@ import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.core.info.ListedReplica;
 import io.sentinelha.core.info.NodeFacts;
-import io.sentinelha.quorum.standby.GroupRole;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -29,7 +28,7 @@ public final class RoleChecks {
     if (!is(master.address(), node)) {
       return Optional.of("the master is " + master.address());
     }
-    if (master.standby().kind() != GroupRole.Kind.PRIMARY) {
+    if (!master.standby().kind().takesWrites()) {
       return Optional.of("the group's role is " + master.standby().kind().wireName());
     }
     boolean isDown = master.objectivelyDownSince() >= 0 && is(master.node().address(), node);

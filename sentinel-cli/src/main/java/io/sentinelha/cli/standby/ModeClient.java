@@ -16,7 +16,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Reads and changes the role of one group, through its supervisors. */
-record RoleClient(SupervisorClient supervisor, String name, Progress progress) {
+record ModeClient(SupervisorClient supervisor, String name, Progress progress) {
 
   static final Duration INTERVAL = Duration.ofMillis(20);
 
@@ -26,16 +26,16 @@ record RoleClient(SupervisorClient supervisor, String name, Progress progress) {
   /** A wait that is over sooner is not worth a line. */
   private static final Duration QUIET = Duration.ofSeconds(1);
 
-  RoleStatus status() {
+  ModeStatus status() {
     return statusAt(supervisor);
   }
 
-  RoleStatus statusAt(SupervisorClient other) {
-    return RoleStatus.of(other.request("STANDBY", "STATUS", name).map());
+  ModeStatus statusAt(SupervisorClient other) {
+    return ModeStatus.of(other.request("STANDBY", "STATUS", name).map());
   }
 
   /** While a change is unfinished, either role may turn out to be the group's. */
-  RoleStatus settled() {
+  ModeStatus settled() {
     return await(
         status ->
             status.isChanging() ? "the role or the master of " + name + " is being changed" : "");
@@ -46,10 +46,10 @@ record RoleClient(SupervisorClient supervisor, String name, Progress progress) {
    *
    * @param obstacle why it is not the wanted one; empty if it is
    */
-  RoleStatus await(Function<RoleStatus, String> obstacle) {
+  ModeStatus await(Function<ModeStatus, String> obstacle) {
     Poll poll = Poll.every(INTERVAL).atMost(PATIENCE);
     while (true) {
-      RoleStatus status = status();
+      ModeStatus status = status();
       String why = obstacle.apply(status);
       if (why.isEmpty()) {
         return status;
@@ -72,7 +72,7 @@ record RoleClient(SupervisorClient supervisor, String name, Progress progress) {
    * Waits for a survey of the source that began in the group's present role. An earlier one may not
    * show the stop that preceded a switchover.
    */
-  RoleStatus surveyedSince(RoleStatus role) {
+  ModeStatus surveyedSince(ModeStatus role) {
     return await(
         status ->
             status.link().filter(link -> link.source().roleEpoch() < role.epoch()).isPresent()
@@ -121,7 +121,7 @@ record RoleClient(SupervisorClient supervisor, String name, Progress progress) {
   /** Waits until each of these supervisors has saved the role. */
   void awaitEverywhere(List<SupervisorClient> all, Kind role) {
     for (SupervisorClient each : all) {
-      new RoleClient(each, name, progress)
+      new ModeClient(each, name, progress)
           .await(
               s ->
                   s.role() == role
@@ -135,7 +135,7 @@ record RoleClient(SupervisorClient supervisor, String name, Progress progress) {
    *
    * @return the status afterwards, which has a later epoch if any command has given it a role
    */
-  RoleStatus tryChange(RoleStatus from, Kind role) {
+  ModeStatus tryChange(ModeStatus from, Kind role) {
     try (SupervisorConnection session = supervisor.open()) {
       SupervisorReply reply =
           session.send(
@@ -162,9 +162,9 @@ record RoleClient(SupervisorClient supervisor, String name, Progress progress) {
    *
    * @return the status afterwards, whose role the caller must check
    */
-  RoleStatus change(RoleStatus from, Kind role) {
+  ModeStatus change(ModeStatus from, Kind role) {
     Poll poll = Poll.every(Duration.ofMillis(250)).atMost(PATIENCE);
-    RoleStatus status = tryChange(from, role);
+    ModeStatus status = tryChange(from, role);
     while (status.epoch() == from.epoch()) {
       if (!poll.awaitNext()) {
         throw new CommandFailedException(

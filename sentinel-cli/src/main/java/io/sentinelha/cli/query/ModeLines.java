@@ -7,12 +7,12 @@ import java.util.Comparator;
 import java.util.List;
 
 /** The first lines of {@code status}: the role and the lag of each group that is not a primary. */
-final class RoleLines {
+final class ModeLines {
 
   private static final int MAX_LINES = 10;
   private static final long EXACT_MILLIS = 10_000;
 
-  private RoleLines() {}
+  private ModeLines() {}
 
   /** Groups without a known lag come first, and then those with the most. */
   static List<String> of(List<GroupStatus> groups) {
@@ -25,7 +25,7 @@ final class RoleLines {
                     .thenComparing(GroupStatus::name))
             .toList();
     List<String> lines =
-        new ArrayList<>(others.stream().limit(MAX_LINES).map(RoleLines::line).toList());
+        new ArrayList<>(others.stream().limit(MAX_LINES).map(ModeLines::line).toList());
     if (others.size() > MAX_LINES) {
       lines.add("... and " + (others.size() - MAX_LINES) + " more that are not primaries");
     }

@@ -8,7 +8,7 @@ import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-final class RoleLinesTest {
+final class ModeLinesTest {
 
   private static GroupStatus group(String json) {
     return JsonReplies.read(json.replace('\'', '"'), GroupStatus.class, "a supervisor");
@@ -25,7 +25,7 @@ final class RoleLinesTest {
             group("{'name':'c','role':'standby','standby':{'lagMillis':240000}}"),
             group("{'name':'d','role':'stopped'}"));
 
-    assertThat(RoleLines.of(groups))
+    assertThat(ModeLines.of(groups))
         .containsExactly(
             "d is a stopped source: it serves reads, and refuses writes",
             "c is a standby, 4 min behind; its link is down",
@@ -34,7 +34,7 @@ final class RoleLinesTest {
 
   @Test
   void aFleetOfStandbysIsCounted() {
-    assertThat(RoleLines.of(Collections.nCopies(50, group("{'name':'a','role':'seeding'}"))))
+    assertThat(ModeLines.of(Collections.nCopies(50, group("{'name':'a','role':'seeding'}"))))
         .hasSize(11)
         .endsWith("... and 40 more that are not primaries");
   }

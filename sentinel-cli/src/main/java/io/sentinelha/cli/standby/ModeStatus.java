@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param completeMillis how long ago the standby last had all of the source's data; -1 if unknown
  * @param link empty unless a proxy with a source reports to this supervisor
  */
-record RoleStatus(
+record ModeStatus(
     Kind role,
     long epoch,
     long version,
@@ -27,9 +27,9 @@ record RoleStatus(
     long completeMillis,
     Optional<LinkStatus> link) {
 
-  static RoleStatus of(Map<String, String> fields) {
+  static ModeStatus of(Map<String, String> fields) {
     String headLink = fields.getOrDefault("head-link", "none");
-    return new RoleStatus(
+    return new ModeStatus(
         Kind.named(fields.getOrDefault("role", "")).orElse(Kind.PRIMARY),
         Long.parseLong(fields.getOrDefault("role-epoch", "0")),
         Long.parseLong(fields.getOrDefault("version", "0")),
