@@ -1,7 +1,6 @@
 package io.sentinelha.group;
 
 import io.sentinelha.core.config.cluster.Variables;
-import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -29,34 +28,37 @@ public final class ServerProcess implements Node {
   }
 
   public final int port;
-  private final List<String> command;
-  private final Path directory;
+  private final ProcessBuilder builder;
+  private final Path log;
   private final String name;
   private Process process;
 
-  private ServerProcess(List<String> command, Path directory, String name, int port)
+  private ServerProcess(ProcessBuilder builder, Path log, String name, int port)
       throws IOException {
-    this.command = List.copyOf(command);
-    this.directory = directory;
+    this.builder = builder;
+    this.log = log;
     this.name = name;
     this.port = port;
-    this.process = launch();
+    this.process = startUnlessExiting(builder);
   }
 
   /** Starts a server in the given working directory, which is created if missing. */
   public static ServerProcess start(List<String> command, Path directory, String name, int port)
       throws IOException {
     Files.createDirectories(directory);
-    return new ServerProcess(command, directory, name, port);
-  }
-
-  private Process launch() throws IOException {
-    File out = directory.resolve(name + ".out").toFile();
-    ProcessBuilder builder = new ProcessBuilder(command);
+    Path log = directory.resolve(name + ".out");
+    ProcessBuilder builder = new ProcessBuilder(List.copyOf(command));
     // Keep the user's cluster variables away from this server.
     builder.environment().keySet().removeIf(Variables::isPersonal);
     builder.directory(directory.toFile()).redirectErrorStream(true);
-    return startUnlessExiting(builder.redirectOutput(ProcessBuilder.Redirect.appendTo(out)));
+    builder.redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
+    return new ServerProcess(builder, log, name, port);
+  }
+
+  /** Starts a program whose port does not matter. The builder must send its output to the log. */
+  public static ServerProcess start(ProcessBuilder builder, String name, Path log)
+      throws IOException {
+    return new ServerProcess(builder, log, name, 0);
   }
 
   private static synchronized void endAll() {
@@ -111,6 +113,15 @@ public final class ServerProcess implements Node {
     process.destroyForcibly();
   }
 
+  /** As in a power cut, the process cannot react to the death of its children. */
+  public void killBeforeChildren() {
+    if (process.isAlive()) {
+      List<ProcessHandle> children = process.descendants().toList();
+      process.destroyForcibly().onExit().join();
+      children.forEach(ProcessHandle::destroyForcibly);
+    }
+  }
+
   /** Sends SIGSTOP: connections stay open, but nothing replies. */
   public void pause() throws IOException, InterruptedException {
     signal("STOP");
@@ -135,11 +146,25 @@ public final class ServerProcess implements Node {
     return waitForEnd(seconds);
   }
 
+  /** Sends SIGTERM without waiting. */
+  public void terminateNow() {
+    process.destroy();
+  }
+
+  public boolean endsWithin(long millis) throws InterruptedException {
+    return process.waitFor(millis, TimeUnit.MILLISECONDS);
+  }
+
+  /** Waits without a limit, and returns the exit status. */
+  public int waitForEnd() throws InterruptedException {
+    return process.waitFor();
+  }
+
   /** Waits for the process to exit, then runs the same command again. */
   @Override
   public void restart() throws IOException, InterruptedException {
     var unused = waitForEnd(EXIT_TIMEOUT_SECONDS);
-    process = launch();
+    process = startUnlessExiting(builder);
   }
 
   /** Waits for the process to exit, and returns its status. */
@@ -153,7 +178,7 @@ public final class ServerProcess implements Node {
   @Override
   public String output() throws IOException {
     // The file may end in a partial character, which Files.readString would reject.
-    return new String(Files.readAllBytes(directory.resolve(name + ".out")), StandardCharsets.UTF_8);
+    return new String(Files.readAllBytes(log), StandardCharsets.UTF_8);
   }
 
   /** CPU time used so far, in milliseconds; user and system together. */

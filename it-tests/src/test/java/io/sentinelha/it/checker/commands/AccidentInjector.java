@@ -1,5 +1,6 @@
 package io.sentinelha.it.checker.commands;
 
+import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.CheckedCommand;
 import io.sentinelha.it.checker.commands.CommandSchedule.AccidentKind;
 import io.sentinelha.it.checker.commands.DataCommands.Backup;
@@ -51,7 +52,7 @@ record AccidentInjector(CheckedGroup group, OperatorShell shell, Consumer<String
     };
   }
 
-  private Process start(List<String> wrapper, OperatorCommand command, Situation situation)
+  private ServerProcess start(List<String> wrapper, OperatorCommand command, Situation situation)
       throws IOException {
     return shell.start(wrapper, command.arguments(situation), command.environment());
   }
@@ -62,7 +63,7 @@ record AccidentInjector(CheckedGroup group, OperatorShell shell, Consumer<String
     Process sender =
         new ProcessBuilder("sh", "-c", "read -r pid && kill -" + signal + " $pid").start();
     try (Writer input = sender.outputWriter()) {
-      Process process = startAndAwaitFirstChange(command, situation);
+      ServerProcess process = startAndAwaitFirstChange(command, situation);
       if (process.isAlive()) {
         input.write(process.pid() + "\n");
       }
@@ -81,12 +82,12 @@ record AccidentInjector(CheckedGroup group, OperatorShell shell, Consumer<String
   }
 
   /** Also returns if the command exits without a change. */
-  private Process startAndAwaitFirstChange(OperatorCommand command, Situation situation)
+  private ServerProcess startAndAwaitFirstChange(OperatorCommand command, Situation situation)
       throws IOException, InterruptedException {
     long changes = changes();
-    Process process = start(List.of(), command, situation);
+    ServerProcess process = start(List.of(), command, situation);
     long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
-    while (!process.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS) && System.nanoTime() < deadline) {
+    while (!process.endsWithin(POLL_MILLIS) && System.nanoTime() < deadline) {
       // Before its plan, a command only makes trials. A backup prints no plan.
       boolean hasPlanned = command instanceof Backup || shell.outputSoFar().contains("will ");
       if (hasPlanned && changes() > changes) {

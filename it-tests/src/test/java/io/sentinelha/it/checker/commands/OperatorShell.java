@@ -1,9 +1,9 @@
 package io.sentinelha.it.checker.commands;
 
+import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.checker.commands.GroupConfigs.InitFiles;
 import java.io.File;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /** Runs the launcher as an operator would: in a process of its own, with a profile. */
@@ -25,7 +24,7 @@ final class OperatorShell implements AutoCloseable {
   final Path launcher;
   private final Path directory;
   private final Consumer<String> log;
-  private Optional<Process> current = Optional.empty();
+  private Optional<ServerProcess> current = Optional.empty();
 
   OperatorShell(Path launcher, Path directory, Consumer<String> log) {
     this.launcher = launcher;
@@ -60,7 +59,7 @@ final class OperatorShell implements AutoCloseable {
   }
 
   /** Starts a command under a wrapper, such as prlimit, which may be empty. */
-  Process start(List<String> wrapper, List<String> arguments, Map<String, String> environment)
+  ServerProcess start(List<String> wrapper, List<String> arguments, Map<String, String> environment)
       throws IOException {
     log.accept("$ sentinel " + String.join(" ", arguments));
     // A background job of a script inherits an ignored SIGINT.
@@ -68,42 +67,39 @@ final class OperatorShell implements AutoCloseable {
     line.addAll(wrapper);
     line.add(launcher.toString());
     line.addAll(arguments);
+    Path output = directory.resolve("command.out");
     ProcessBuilder builder =
         new ProcessBuilder(line)
             .directory(directory.toFile())
             .redirectInput(new File("/dev/null"))
             .redirectErrorStream(true)
-            .redirectOutput(outputFile().toFile());
+            .redirectOutput(output.toFile());
     Map<String, String> variables = builder.environment();
     variables.keySet().removeIf(name -> name.matches("REDISCLI_AUTH|MASTER_.*|SENTINEL_ADDRESS"));
     variables.put("SENTINEL_PROFILE", directory.resolve("profile").toString());
     variables.put("TMPDIR", directory.toString());
     variables.putAll(environment);
-    current = Optional.of(builder.start());
+    current = Optional.of(ServerProcess.start(builder, "command", output));
     return current.get();
   }
 
   String outputSoFar() throws IOException {
-    return new String(Files.readAllBytes(outputFile()), StandardCharsets.UTF_8);
+    return current.orElseThrow().output();
   }
 
   CommandResult finish() throws IOException, InterruptedException {
-    Process process = current.orElseThrow();
-    if (!process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
+    ServerProcess process = current.orElseThrow();
+    if (!process.endsWithin(TIMEOUT.toMillis())) {
       throw new RuleViolation("the command does not end: " + outputSoFar());
     }
-    CommandResult result = new CommandResult(process.exitValue(), outputSoFar());
+    CommandResult result = new CommandResult(process.waitForEnd(), outputSoFar());
     log.accept(
         "exit status %d%n%s".formatted(result.status(), result.output().indent(4).stripTrailing()));
     return result;
   }
 
-  private Path outputFile() {
-    return directory.resolve("command.out");
-  }
-
   @Override
   public void close() {
-    current.ifPresent(process -> process.destroyForcibly().onExit().join());
+    current.ifPresent(ServerProcess::killBeforeChildren);
   }
 }

@@ -2,9 +2,10 @@ package io.sentinelha.it.checker.power;
 
 import static io.sentinelha.it.checker.power.PowerSchedule.seconds;
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
+import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.setup.Machine;
+import java.io.File;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
@@ -33,10 +34,10 @@ final class SystemdUnit {
   private final UnitHooks hooks;
   private final Path log;
   private final PowerTimeline timeline;
-  private final List<Process> processes = new ArrayList<>();
+  private final List<ServerProcess> processes = new ArrayList<>();
   private boolean isWanted = true;
   private boolean isKilled;
-  private @Nullable Process main;
+  private @Nullable ServerProcess main;
 
   SystemdUnit(
       String name,
@@ -75,14 +76,14 @@ final class SystemdUnit {
     if (hooks.start().isPresent()) {
       long begin = timeline.millis();
       Path output = log.resolveSibling("role");
-      Process hook;
+      ServerProcess hook;
       synchronized (this) {
         if (!isWanted) {
           return;
         }
         hook = spawn(List.of("sh", "-c", hooks.start().get()), Redirect.to(output.toFile()));
       }
-      int status = hook.waitFor();
+      int status = hook.waitForEnd();
       String role = Files.readString(output, UTF_8).strip();
       timeline.add(
           "%s: start hook exits %d after %s: %s"
@@ -94,7 +95,7 @@ final class SystemdUnit {
         arguments.addAll(List.of(("--" + role).split("\\s+", -1)));
       }
     }
-    Process started;
+    ServerProcess started;
     synchronized (this) {
       if (!isWanted) {
         return;
@@ -102,7 +103,7 @@ final class SystemdUnit {
       started = spawn(arguments, Redirect.appendTo(log.toFile()));
       main = started;
     }
-    int status = started.waitFor();
+    int status = started.waitForEnd();
     if (isWanted()) {
       timeline.add(name + " exits " + status + " unexpectedly");
     }
@@ -112,16 +113,17 @@ final class SystemdUnit {
     return isWanted;
   }
 
-  private synchronized Process spawn(List<String> arguments, Redirect output) throws IOException {
+  private synchronized ServerProcess spawn(List<String> arguments, Redirect output)
+      throws IOException {
     if (isKilled) {
       throw new IOException(name + " has no power");
     }
-    Process process =
+    ProcessBuilder builder =
         new ProcessBuilder(machine.inside(arguments))
+            .redirectInput(new File("/dev/null"))
             .redirectOutput(output)
-            .redirectError(Redirect.appendTo(log.toFile()))
-            .start();
-    process.getOutputStream().close();
+            .redirectError(Redirect.appendTo(log.toFile()));
+    ServerProcess process = ServerProcess.start(builder, name, log);
     processes.add(process);
     return process;
   }
@@ -129,7 +131,7 @@ final class SystemdUnit {
   /** Runs ExecStop if the service is up, and returns whether that ended before the deadline. */
   boolean runStopHook(long deadline) throws IOException, InterruptedException {
     long begin = timeline.millis();
-    Process hook;
+    ServerProcess hook;
     synchronized (this) {
       isWanted = false;
       if (hooks.stop().isEmpty() || main == null || !main.isAlive()) {
@@ -140,8 +142,8 @@ final class SystemdUnit {
               List.of("env", "MAINPID=" + main.pid(), "sh", "-c", hooks.stop().get()),
               Redirect.appendTo(log.toFile()));
     }
-    boolean ended = hook.waitFor(deadline - begin, MILLISECONDS);
-    String result = ended ? "exits " + hook.exitValue() : "still runs";
+    boolean ended = hook.endsWithin(deadline - begin);
+    String result = ended ? "exits " + hook.waitForEnd() : "still runs";
     timeline.add(
         "%s: stop hook %s after %s".formatted(name, result, seconds(timeline.millis() - begin)));
     return ended;
@@ -152,9 +154,9 @@ final class SystemdUnit {
     if (!runStopHook(deadline)) {
       return false;
     }
-    for (Process process : processes()) {
-      process.destroy();
-      if (!process.waitFor(deadline - timeline.millis(), MILLISECONDS)) {
+    for (ServerProcess process : processes()) {
+      process.terminateNow();
+      if (!process.endsWithin(deadline - timeline.millis())) {
         timeline.add(name + " still runs after its SIGTERM");
         return false;
       }
@@ -162,19 +164,13 @@ final class SystemdUnit {
     return true;
   }
 
-  private synchronized List<Process> processes() {
+  private synchronized List<ServerProcess> processes() {
     return List.copyOf(processes);
   }
 
   synchronized void kill() {
     isWanted = false;
     isKilled = true;
-    for (Process process : processes) {
-      if (process.isAlive()) {
-        List<ProcessHandle> children = process.descendants().toList();
-        process.destroyForcibly().onExit().join();
-        children.forEach(ProcessHandle::destroyForcibly);
-      }
-    }
+    processes.forEach(ServerProcess::killBeforeChildren);
   }
 }
