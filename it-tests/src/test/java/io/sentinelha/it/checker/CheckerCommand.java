@@ -11,9 +11,9 @@ import io.sentinelha.it.checker.Implementation.StockRedis;
 import io.sentinelha.it.checker.Implementation.SupervisedRedis;
 import io.sentinelha.it.checker.NamespaceGroup.GroupSpec;
 import io.sentinelha.it.checker.RollingUpgrade.UpgradeOrder;
-import io.sentinelha.it.checker.commands.CommandCheckOptions;
-import io.sentinelha.it.checker.compare.ComparisonCommand;
-import io.sentinelha.it.checker.power.PowerCycleCommand;
+import io.sentinelha.it.checker.commands.CommandCheck;
+import io.sentinelha.it.checker.compare.ComparisonCheck;
+import io.sentinelha.it.checker.power.PowerCycleCheck;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +21,7 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -76,9 +77,11 @@ public final class CheckerCommand {
   private CheckerCommand() {}
 
   public static void main(String[] args) {
+    CommandLine line = new CommandLine(new CheckerCommand());
+    Objects.requireNonNull(line.getSubcommands().get("compare"))
+        .setResourceBundle(ComparisonCheck.HELP);
     System.exit(
-        new CommandLine(new CheckerCommand())
-            .registerConverter(ScheduleName.class, text -> ScheduleName.valueOf(constantName(text)))
+        line.registerConverter(ScheduleName.class, text -> ScheduleName.valueOf(constantName(text)))
             .registerConverter(UpgradeOrder.class, text -> UpgradeOrder.valueOf(constantName(text)))
             .registerConverter(
                 ServerUpgrade.Order.class, text -> ServerUpgrade.Order.valueOf(constantName(text)))
@@ -322,27 +325,30 @@ public final class CheckerCommand {
   }
 
   @Command(description = "Run drawn scenarios under redis-sentinel and the product, and compare.")
-  int compare(@Mixin ComparisonCommand comparison)
+  int compare(@Mixin ComparisonCheck check)
       throws IOException, InterruptedException, ExecutionException {
-    requireExecutable(launcher);
-    comparison.usageError().ifPresent(error -> requireUsage(false, error));
-    return comparison.run(launcher, keep) ? 0 : 1;
+    return execute(check);
   }
 
   @Command(
       name = "power-cycle",
       description = "Stop and boot a group from 'sentinel init', and compare with redis-sentinel.")
-  int powerCycle(@Mixin PowerCycleCommand check) throws InterruptedException, ExecutionException {
-    requireExecutable(launcher);
-    check.usageError().ifPresent(error -> requireUsage(false, error));
-    return check.run(launcher, keep) ? 0 : 1;
+  int powerCycle(@Mixin PowerCycleCheck check)
+      throws IOException, InterruptedException, ExecutionException {
+    return execute(check);
   }
 
   @Command(description = "Change a group with drawn commands and an accident, and restart it.")
-  int commands(@Mixin CommandCheckOptions check) throws InterruptedException, ExecutionException {
+  int commands(@Mixin CommandCheck check)
+      throws IOException, InterruptedException, ExecutionException {
+    return execute(check);
+  }
+
+  private int execute(SeededCheck<?> check)
+      throws IOException, InterruptedException, ExecutionException {
     requireExecutable(launcher);
     check.usageError().ifPresent(error -> requireUsage(false, error));
-    return check.run(launcher, keep) ? 0 : 1;
+    return check.execute(launcher, keep);
   }
 
   private Implementation behindProxies(Path release, boolean bundled) {

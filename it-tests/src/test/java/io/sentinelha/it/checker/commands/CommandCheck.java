@@ -1,43 +1,40 @@
 package io.sentinelha.it.checker.commands;
 
-import io.sentinelha.group.ScratchDirectory;
-import io.sentinelha.it.checker.ParallelTasks;
+import io.sentinelha.it.checker.SeededCheck;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
-import java.util.function.Consumer;
+import picocli.CommandLine.Option;
 
-/** Runs schedules in parallel, and reports on each. */
-record CommandCheck(Path launcher, boolean keepsLogs, Consumer<String> output) {
+/** {@code bin/checker commands}: runs a schedule of an operator's commands. */
+public final class CommandCheck extends SeededCheck<CommandSchedule> {
 
-  /** The text is one line for a pass. For a failure it adds the violation and the transcript. */
-  record SeedVerdict(long seed, boolean passed, String text) {}
+  @Option(names = "--standby", description = "Begin each schedule with the standby commands.")
+  private boolean hasStandby;
 
-  /** Returns the verdicts of the seeds that failed. */
-  List<SeedVerdict> run(List<CommandSchedule> schedules, int parallel)
-      throws InterruptedException, ExecutionException {
-    List<Callable<SeedVerdict>> jobs = new ArrayList<>();
-    for (CommandSchedule schedule : schedules) {
-      jobs.add(
-          () -> {
-            SeedVerdict verdict = check(schedule);
-            output.accept(verdict.text());
-            return verdict;
-          });
-    }
-    return ParallelTasks.run(jobs, parallel).stream().filter(one -> !one.passed()).toList();
+  CommandCheck() {
+    super(/* defaultCount= */ 100, /* defaultParallel= */ 3);
   }
 
-  private SeedVerdict check(CommandSchedule schedule) throws IOException, InterruptedException {
-    ScratchDirectory scratch = ScratchDirectory.create();
+  @Override
+  protected CommandSchedule draw(long seed) {
+    CommandSchedule drawn = CommandScheduleGenerator.draw(seed);
+    return hasStandby ? drawn.afterStandbyTrip() : drawn;
+  }
+
+  @Override
+  protected void requireServers(CommandSchedule schedule) {
+    schedule.shape().servers().forEach(server -> CheckedGroup.program(server, Path.of("")));
+  }
+
+  /** The report of a failure adds the violation and the transcript. */
+  @Override
+  protected SeedReport check(CommandSchedule schedule, Path launcher, Path directory)
+      throws IOException, InterruptedException {
     long start = System.nanoTime();
     StringBuilder transcript = new StringBuilder();
     Optional<String> violation = Optional.empty();
@@ -45,7 +42,7 @@ record CommandCheck(Path launcher, boolean keepsLogs, Consumer<String> output) {
       CommandRun.execute(
           schedule,
           launcher,
-          scratch.directory(),
+          directory,
           line -> transcript.append("  %s %s%n".formatted(secondsSince(start), line)));
     } catch (RuleViolation e) {
       violation = Optional.of("violation: " + e.getMessage());
@@ -58,16 +55,9 @@ record CommandCheck(Path launcher, boolean keepsLogs, Consumer<String> output) {
     String summary =
         "%s: %s | %s"
             .formatted(passed ? "PASSED" : "FAILED", schedule.title(), secondsSince(start));
-    if (passed && !keepsLogs) {
-      scratch.close();
-      return new SeedVerdict(schedule.seed(), true, summary);
-    }
-    Files.writeString(scratch.directory().resolve("transcript.txt"), schedule + "\n" + transcript);
-    String failure = violation.map(text -> text + "\n" + transcript).orElse("");
-    return new SeedVerdict(
-        schedule.seed(),
-        passed,
-        summary + "\n" + failure + "logs are kept in " + scratch.directory());
+    Files.writeString(directory.resolve("transcript.txt"), schedule + "\n" + transcript);
+    String failure = violation.map(text -> "\n" + text + "\n" + transcript).orElse("");
+    return new SeedReport(schedule.seed(), passed, summary + failure);
   }
 
   private static String secondsSince(long start) {

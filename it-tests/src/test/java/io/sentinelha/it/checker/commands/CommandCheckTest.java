@@ -3,10 +3,12 @@ package io.sentinelha.it.checker.commands;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.it.Product;
-import io.sentinelha.it.checker.commands.CommandCheck.SeedVerdict;
+import io.sentinelha.it.checker.SeededCheck.RunSettings;
+import io.sentinelha.it.checker.SeededCheck.SeedReport;
 import io.sentinelha.testkit.Soak;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
@@ -25,11 +27,12 @@ final class CommandCheckTest {
   void whatACommandReportsSurvivesARestartOfEverything(TestReporter reporter) throws Exception {
     List<Long> seeds =
         Soak.choose(CI_SEEDS, LongStream.rangeClosed(1, SOAK_SEEDS).boxed().toList());
-    var check = new CommandCheck(Path.of(Product.launcher()), false, reporter::publishEntry);
+    var settings =
+        new RunSettings(
+            Path.of(Product.launcher()), false, Optional.empty(), reporter::publishEntry);
 
-    List<SeedVerdict> failures =
-        check.run(seeds.stream().map(CommandScheduleGenerator::draw).toList(), PARALLEL);
+    List<SeedReport> failures = new CommandCheck().run(seeds, PARALLEL, settings);
 
-    assertThat(failures).extracting(SeedVerdict::text).isEmpty();
+    assertThat(failures).extracting(SeedReport::text).isEmpty();
   }
 }

@@ -2,41 +2,36 @@ package io.sentinelha.it.checker.power;
 
 import static io.sentinelha.it.checker.power.PowerSchedule.seconds;
 
-import io.sentinelha.group.ScratchDirectory;
 import io.sentinelha.it.checker.ParallelTasks;
+import io.sentinelha.it.checker.SeededCheck;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
-import java.util.function.Consumer;
 
-/** Runs schedules on both sides at the same time, and reports on each. */
-record PowerCycleCheck(Path launcher, boolean keepsLogs, Consumer<String> output) {
+/** {@code bin/checker power-cycle}: runs a schedule on both sides at the same time. */
+public final class PowerCycleCheck extends SeededCheck<PowerSchedule> {
 
-  /** The text is one line for a pass. For a failure it adds the schedule and both timelines. */
-  record SeedReport(long seed, boolean passed, String text) {}
-
-  /** Returns the reports of the seeds that failed. */
-  List<SeedReport> run(List<PowerSchedule> schedules, int parallel)
-      throws InterruptedException, ExecutionException {
-    List<Callable<SeedReport>> jobs = new ArrayList<>();
-    for (PowerSchedule schedule : schedules) {
-      jobs.add(
-          () -> {
-            SeedReport report = check(schedule);
-            output.accept(report.text());
-            return report;
-          });
-    }
-    return ParallelTasks.run(jobs, parallel).stream().filter(report -> !report.passed()).toList();
+  PowerCycleCheck() {
+    super(/* defaultCount= */ 40, /* defaultParallel= */ 4);
   }
 
-  private SeedReport check(PowerSchedule schedule) throws IOException, InterruptedException {
-    ScratchDirectory scratch = ScratchDirectory.create();
-    Path logs = scratch.directory();
+  @Override
+  protected PowerSchedule draw(long seed) {
+    return PowerScheduleGenerator.draw(seed);
+  }
+
+  @Override
+  protected void requireServers(PowerSchedule schedule) {
+    var unused = schedule.server().path();
+  }
+
+  /** The report of a failure adds the schedule and both timelines. */
+  @Override
+  protected SeedReport check(PowerSchedule schedule, Path launcher, Path logs)
+      throws IOException, InterruptedException {
     PowerTimeline ours = new PowerTimeline();
     PowerTimeline theirs = new PowerTimeline();
     List<String> violations;
@@ -60,17 +55,12 @@ record PowerCycleCheck(Path launcher, boolean keepsLogs, Consumer<String> output
         "%s: %s | %s | %s"
             .formatted(
                 passed ? "PASSED" : "FAILED", schedule.title(), seconds(ours.millis()), figures);
-    if (passed && !keepsLogs) {
-      scratch.close();
-      return new SeedReport(schedule.seed(), true, summary);
-    }
     String details =
         "%s%nSentinel HA:%n%sredis-sentinel with the plain unit:%n%s"
             .formatted(schedule, ours, theirs);
     Files.writeString(logs.resolve("timeline.txt"), details);
-    String failure = passed ? "" : String.join("\n", violations) + "\n" + details;
-    return new SeedReport(
-        schedule.seed(), passed, summary + "\n" + failure + "logs are kept in " + logs);
+    String failure = passed ? "" : "\n" + String.join("\n", violations) + "\n" + details;
+    return new SeedReport(schedule.seed(), passed, summary + failure);
   }
 
   private static String figures(PowerOutcome outcome) {

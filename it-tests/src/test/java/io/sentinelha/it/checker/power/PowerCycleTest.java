@@ -3,10 +3,12 @@ package io.sentinelha.it.checker.power;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.it.Product;
-import io.sentinelha.it.checker.power.PowerCycleCheck.SeedReport;
+import io.sentinelha.it.checker.SeededCheck.RunSettings;
+import io.sentinelha.it.checker.SeededCheck.SeedReport;
 import io.sentinelha.testkit.Soak;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
@@ -26,10 +28,11 @@ final class PowerCycleTest {
       throws Exception {
     List<Long> seeds =
         Soak.choose(CI_SEEDS, LongStream.rangeClosed(1, SOAK_SEEDS).boxed().toList());
-    var check = new PowerCycleCheck(Path.of(Product.launcher()), false, reporter::publishEntry);
+    var settings =
+        new RunSettings(
+            Path.of(Product.launcher()), false, Optional.empty(), reporter::publishEntry);
 
-    List<SeedReport> failures =
-        check.run(seeds.stream().map(PowerScheduleGenerator::draw).toList(), PARALLEL);
+    List<SeedReport> failures = new PowerCycleCheck().run(seeds, PARALLEL, settings);
 
     assertThat(failures).extracting(SeedReport::text).isEmpty();
   }
