@@ -21,8 +21,9 @@ public record GroupRole(long since, Kind kind) implements Comparable<GroupRole> 
       Comparator.comparingLong(GroupRole::since).thenComparing(GroupRole::kind);
 
   /**
-   * The modes, and what each means. Rules ask for one of the properties below, not for a mode.
-   * Without a new command, a mode can change only to one that is listed after it.
+   * The modes, and what each means. Rules ask for one of the properties below; only the commands
+   * that change the mode name one. Without a new command, a mode can change only to one that is
+   * listed after it.
    */
   public enum Kind {
     PRIMARY(Writes.FROM_CLIENTS, Data.KEPT),

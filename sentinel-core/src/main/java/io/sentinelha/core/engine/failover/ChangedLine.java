@@ -42,21 +42,21 @@ public record ChangedLine(EngineContext ctx, MonitoredMaster master) {
   public Optional<DataNode> successor() {
     // A promotion by hand proves nothing about confirmed writes, nor about a standby's source.
     boolean mayAdopt = !master.settings().isLossless() && !master.mode.followsSource();
-    return named().filter(node -> mayAdopt && isMaster(node) && hasTakenOver(node));
+    return named().filter(node -> mayAdopt && hasAnsweredAsMaster(node) && hasTakenOver(node));
   }
 
   /** Whether this is the named node, and may have writes that the saved master lacks. */
   boolean spares(DataNode node) {
-    return named().filter(named -> named == node && isMaster(node)).isPresent();
+    return named().filter(named -> named == node && hasAnsweredAsMaster(node)).isPresent();
   }
 
   private boolean isDecided() {
     // In a lossless group of bundled servers, the view decides.
-    return Fencing.changesViews(master) || named().map(this::isOrdinary).orElse(true);
+    return Fencing.changesViews(master) || named().map(this::mayBeReplica).orElse(true);
   }
 
-  private boolean isOrdinary(DataNode node) {
-    if (isMaster(node)) {
+  private boolean mayBeReplica(DataNode node) {
+    if (hasAnsweredAsMaster(node)) {
       return !hasTakenOver(node) && hasNothingToLose(node);
     }
     return node.info().isReplica();
@@ -92,7 +92,7 @@ public record ChangedLine(EngineContext ctx, MonitoredMaster master) {
         && witnesses.stream().allMatch(r -> r.data().continuesIn(node.data()));
   }
 
-  private static boolean isMaster(DataNode node) {
+  private static boolean hasAnsweredAsMaster(DataNode node) {
     return node.info().receivedAt() != EngineTime.NEVER && !node.info().isReplica();
   }
 

@@ -18,7 +18,7 @@ public record ElectionTrigger(EngineContext ctx, MonitoredMaster master) {
     if (isHopeless && Fencing.changesViews(master)) {
       master.electionTimer.blocked();
     } else if (!isHopeless && new Candidacy(ctx, master).isDue(0)) {
-      new Candidacy(ctx, master).start(new FailoverReason.Outage());
+      new Candidacy(ctx, master).start(new FailoverReason.Automatic());
     }
   }
 }

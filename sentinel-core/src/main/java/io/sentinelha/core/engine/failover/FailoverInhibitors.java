@@ -34,7 +34,7 @@ public record FailoverInhibitors(EngineContext ctx, MonitoredMaster master) {
         : afterResume().or(() -> new FailoverDelay(ctx, master).restraint());
   }
 
-  /** Whether a failover that is due is blocked; publishes that once per outage. */
+  /** Whether a failover that is due is blocked; publishes that once while the quorum agrees. */
   boolean blocksNow() {
     new FailoverDelay(ctx, master).startClock();
     Optional<Restraint> restraint = restraint();

@@ -15,7 +15,14 @@ import io.sentinelha.core.engine.model.ReleasedNodes;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** The one place that makes a node a replica. It spares the nodes that are left alone. */
+/**
+ * The one place that makes a node a replica. It spares the nodes that are {@link LeftAlone}, and
+ * waits in the cases of {@link #maySync}.
+ *
+ * <p>The callers decide when a correction is due. They skip a node that an operator has detached
+ * during a pause ({@link MonitoredMaster#isDetached}), and {@link RoleReconciler} also waits for a
+ * healthy master and a stable node.
+ */
 public record RoleCommands(EngineContext ctx, MonitoredMaster master) {
 
   /** Why a node must not be made a replica of another; empty if it may. */
@@ -43,16 +50,17 @@ public record RoleCommands(EngineContext ctx, MonitoredMaster master) {
         : Optional.empty();
   }
 
-  /**
-   * Whether a node may be made a replica of another now. One that has never reported its data, as
-   * when it hangs, may hold the only copy if the other is empty.
-   */
+  /** Whether a node may be made a replica of another now. Its next replies end any wait. */
   boolean maySync(DataNode node, DataNode target) {
-    boolean isUndecided =
+    boolean awaitsInfo =
         !Fencing.changesViews(master)
-            && ((node.data().keys().isEmpty() && target.data().wasEmptied())
-                || new ReleasedNodes(ctx, master).isUnread(node));
-    return !isUndecided && !answersWithError(node) && whyLeftAlone(node, target).isEmpty();
+            && (mayHoldOnlyCopy(node, target) || new ReleasedNodes(ctx, master).isUnread(node));
+    return !awaitsInfo && !answersWithError(node) && whyLeftAlone(node, target).isEmpty();
+  }
+
+  /** The other is empty, and this node has never reported its data, as when it hangs. */
+  private static boolean mayHoldOnlyCopy(DataNode node, DataNode target) {
+    return node.data().keys().isEmpty() && target.data().wasEmptied();
   }
 
   /** Sends REPLICAOF unless the node is left alone, and returns whether it did. */

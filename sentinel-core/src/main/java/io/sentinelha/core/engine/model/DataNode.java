@@ -251,7 +251,7 @@ public final class DataNode {
 
   /** Whether this replica has left the master, though no failover explains that. */
   boolean hasLeftMaster() {
-    return !isMaster()
+    return !isConfiguredMaster()
         && !awaitsRepointing
         && !task.beingPromoted
         && task.reconfiguration == NodeTask.Reconfiguration.NONE
@@ -272,7 +272,7 @@ public final class DataNode {
    * its hellos regardless: if it stays blocked, that is how it is marked as down.
    */
   public boolean blocksHellos() {
-    return info.isFailingOver() && !isMaster();
+    return info.isFailingOver() && !isConfiguredMaster();
   }
 
   /** Whether it reports the master role, or is a standby's head, which replicates from the link. */
@@ -298,7 +298,7 @@ public final class DataNode {
   }
 
   /** Whether it is the group's master by the configuration, whatever it reports. */
-  boolean isMaster() {
+  boolean isConfiguredMaster() {
     return address.equals(group.master);
   }
 
@@ -307,7 +307,7 @@ public final class DataNode {
     role.reported = reported;
     role.since = now;
     role.returnedInRole = returned;
-    if (!isMaster()) {
+    if (!isConfiguredMaster()) {
       role.followsSince = now;
     }
   }

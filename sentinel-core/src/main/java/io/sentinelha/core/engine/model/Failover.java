@@ -107,7 +107,7 @@ public sealed interface Failover permits Failover.Active, Failover.Idle {
 
     /** Whether the master need not be down. */
     default boolean forced() {
-      return !(reason() instanceof FailoverReason.Outage);
+      return !(reason() instanceof FailoverReason.Automatic);
     }
 
     default boolean changesRole() {

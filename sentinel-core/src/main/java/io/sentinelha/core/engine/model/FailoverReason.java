@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /** Why this supervisor runs a failover. */
 public sealed interface FailoverReason
-    permits FailoverReason.Outage,
+    permits FailoverReason.Automatic,
         FailoverReason.Forced,
         FailoverReason.Coordinated,
         FailoverReason.Planned {
@@ -30,7 +30,7 @@ public sealed interface FailoverReason
   }
 
   /** The quorum has marked the master as down. */
-  record Outage() implements FailoverReason {}
+  record Automatic() implements FailoverReason {}
 
   /** An operator sent SENTINEL FAILOVER. It needs other votes only in a lossless group. */
   record Forced() implements FailoverReason {}

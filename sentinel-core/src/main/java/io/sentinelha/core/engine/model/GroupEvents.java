@@ -39,7 +39,7 @@ public final class GroupEvents {
 
   public void publish(EventName event, DataNode node, String suffix) {
     ctx.announce(
-        node.isMaster()
+        node.isConfiguredMaster()
             ? notice(event, suffix)
             : of(event.level, event, replica(node.address, group.master) + suffix));
   }

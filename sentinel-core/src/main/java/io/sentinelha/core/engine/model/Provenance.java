@@ -103,7 +103,8 @@ record Provenance(Affiliation affiliation, Past past, Copy copy, Promotion promo
   }
 
   void checkInvariants(DataNode node) {
-    Invariants.require(!holdsOnlyCopy() || !node.isMaster(), "the master holds no only copy", node);
+    Invariants.require(
+        !holdsOnlyCopy() || !node.isConfiguredMaster(), "the master holds no only copy", node);
     Invariants.require(
         !holdsOnlyCopy() || !node.data().isEmpty(), "an empty node holds no only copy", node);
     Invariants.require(

@@ -19,7 +19,7 @@ public record ProvenanceRules(Topology topology) {
    */
   public static boolean holdsOnlyCopyFor(DataNode node, DataNode other) {
     return (node.provenance().holdsOnlyCopy() && !other.provenance().holdsOnlyCopy())
-        || (!other.isMaster() && isMissingFrom(other, node.data()));
+        || (!other.isConfiguredMaster() && isMissingFrom(other, node.data()));
   }
 
   /** The first step for any node's INFO reply, before it is compared with the others. */

@@ -100,14 +100,15 @@ public final class Topology {
     // erase. A server that replicates from this master has no data of its own to lose.
     // HostNamesTest.aServerAtTheAddressOfAnUnresolvableNameIsNotReconfigured
     // ConflictingRoleChangesTest.theMasterOfAnotherGroupAtAReplicasAddressIsLeftAlone
-    return !replica.isMaster()
+    return !replica.isConfiguredMaster()
         && !replica.isReplicaOfMaster()
         && (ctx.names.isUnresolvable(replica.address) || index.belongsToOtherGroup(replica));
   }
 
   /** Whether an unrelated server has taken a replica's address. */
   public boolean isUnrelated(DataNode node) {
-    return !node.isMaster() && (node.provenance().isUnrelated() || isAddressReassigned(node));
+    return !node.isConfiguredMaster()
+        && (node.provenance().isUnrelated() || isAddressReassigned(node));
   }
 
   /** The group's node that a replica replicates from, possibly under another name. */

@@ -6,6 +6,19 @@
  * seeding or standby. The manual, the protocol and the released types {@code GroupRole}, {@code
  * RoleRecord} and {@code SavedRole} call the mode the group's role. {@link
  * io.sentinelha.quorum.standby.GroupRole.Kind} has the table of what each mode means.
+ *
+ * <p>A new mode needs a row there, and these decisions:
+ *
+ * <ul>
+ *   <li>Which changes lead to and from it: {@link ModeChange}, {@code GroupRole.seeded}, and the
+ *       commands in {@code cli.standby}.
+ *   <li>What supervisors assume after they have lost their state: {@link LinkWatch} takes any group
+ *       with a head for a standby, and {@code SupersededState} drops a clone's mode.
+ *   <li>How it is shown: {@code StandbyFindings}, {@code HealthCollector}, {@code ModeLines},
+ *       {@code RestoreCommand} and the status page's {@code problems.js}.
+ *   <li>What earlier releases do: their supervisors reject the record, and their commands read it
+ *       as primary.
+ * </ul>
  */
 @NullMarked
 package io.sentinelha.core.engine.standby;
