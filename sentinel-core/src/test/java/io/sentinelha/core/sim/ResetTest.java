@@ -9,6 +9,7 @@ import io.sentinelha.core.engine.SupervisorView.NodeView;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An operator splits two replicas off as a pair, and releases them with SENTINEL RESET. */
@@ -47,12 +48,12 @@ final class ResetTest extends StockScenario {
   }
 
   @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void aMasterThatReturnsCompletesTheReset(boolean doSupervisorsRestart) {
+  @CsvSource({"true, false", "true, true", "false, true"})
+  void aMasterThatReturnsCompletesTheReset(boolean hasSeenTheSplit, boolean doSupervisorsRestart) {
     SimulatedDataServer master = start(4, SETTINGS.withDownAfterMillis(30_000));
-    splitOff(true);
     master.pause();
     world.run(2_500);
+    splitOff(hasSeenTheSplit);
 
     resetAll();
     world.run(500);

@@ -1,5 +1,6 @@
 package io.sentinelha.core.engine.model;
 
+import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.context.EngineContext;
@@ -27,7 +28,15 @@ public record ReleasedNodes(EngineContext ctx, MonitoredMaster master) {
 
   /** Completes a reset that had to keep nodes. */
   public void run() {
-    if (master.replicas().stream().noneMatch(ReleasedNodes::isReleased) || !canMasterList()) {
+    if (master.replicas().stream().noneMatch(ReleasedNodes::isReleased)) {
+      return;
+    }
+    // The saved state omits a node that is split off, which only a later INFO may show.
+    List<Endpoint> saved = master.durable().replicas();
+    if (master.replicas().stream().anyMatch(r -> isSplitOff(r) && saved.contains(r.address))) {
+      master.scheduleSave();
+    }
+    if (!canMasterList()) {
       return;
     }
     Set<DataNode> needed = needed();
