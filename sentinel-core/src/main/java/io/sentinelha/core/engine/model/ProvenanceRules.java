@@ -98,7 +98,9 @@ public record ProvenanceRules(Topology topology) {
 
   private boolean isLinkedOutside(DataNode node) {
     LastInfo info = node.info();
-    if (info.isReplica() && !info.replicationUp()) {
+    // A link that breaks does not bring an unrelated replica into the group.
+    // ProvenanceRulesTest.anUnrelatedReplicaStaysUnrelatedWhileItsLinkIsDown
+    if (info.isReplica() && !info.replicationUp() && !node.provenance().isUnrelated()) {
       return false;
     }
     Stream<Endpoint> linked =
