@@ -36,12 +36,12 @@ public enum StandardUser {
   /**
    * What redis_exporter documents, without the right to kill or pause clients, and without CONFIG
    * GET. That shows masterauth, with which a client can pose as a replica, and so have the
-   * supervisors log in at an address of its choice.
+   * supervisors log in at an address of its choice. It has no scripts either: an endless one causes
+   * a failover.
    */
   MONITOR(
       "%R~* +ping +info +select +client|setname +client|list +slowlog +latency +memory"
-          + " +scan +type +get +strlen +llen +scard +zcard +hlen +xlen +xinfo +pfcount +eval"
-          + " +evalsha",
+          + " +scan +type +get +strlen +llen +scard +zcard +hlen +xlen +xinfo +pfcount",
       "+ping +info +client|setname +client|list +sentinel|masters +sentinel|replicas"
           + " +sentinel|slaves +sentinel|sentinels +sentinel|ckquorum"),
   /** For applications that send only a password. Its rights must satisfy {@code AofReplay}. */
