@@ -9,7 +9,7 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.ssl.SslContext;
-import io.sentinelha.proxy.session.InternalCommand;
+import io.sentinelha.resp.RequestEncoder;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.function.Consumer;
@@ -98,7 +98,7 @@ final class ScriptLoader extends ChannelInboundHandlerAdapter {
   }
 
   private static void write(ChannelHandlerContext ctx, List<String> args) {
-    ctx.write(Unpooled.wrappedBuffer(InternalCommand.encode(args)));
+    ctx.write(Unpooled.wrappedBuffer(RequestEncoder.encode(args)));
   }
 
   @Override

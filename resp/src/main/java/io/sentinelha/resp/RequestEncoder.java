@@ -1,8 +1,10 @@
 package io.sentinelha.resp;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 
-/** Encodes commands as RESP arrays, for the append-only file and the replication stream. */
+/** Encodes commands as RESP arrays, for the append-only file, replication and the proxy. */
 public final class RequestEncoder {
 
   private static final int MAX_RETAINED_BYTES = 1 << 16;
@@ -10,6 +12,15 @@ public final class RequestEncoder {
 
   private byte[] out = new byte[64];
   private int at;
+
+  /** Encodes one command, whose arguments have one character per byte. */
+  public static byte[] encode(List<String> args) {
+    StringBuilder text = new StringBuilder().append('*').append(args.size()).append("\r\n");
+    for (String arg : args) {
+      text.append('$').append(arg.length()).append("\r\n").append(arg).append("\r\n");
+    }
+    return text.toString().getBytes(StandardCharsets.ISO_8859_1);
+  }
 
   public void clear() {
     at = 0;

@@ -11,9 +11,9 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.sentinelha.proxy.net.Channels;
 import io.sentinelha.proxy.routing.HostPort;
-import io.sentinelha.proxy.session.InternalCommand;
 import io.sentinelha.quorum.standby.SyncVerdict;
 import io.sentinelha.quorum.view.Position;
+import io.sentinelha.resp.RequestEncoder;
 import io.sentinelha.resp.net.TcpListeners;
 import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
@@ -190,7 +190,7 @@ final class SourceFeed extends ChannelInboundHandlerAdapter {
   }
 
   private void send(List<String> command) {
-    send(InternalCommand.encode(command));
+    send(RequestEncoder.encode(command));
   }
 
   private void send(byte[] bytes) {

@@ -11,9 +11,9 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.sentinelha.proxy.routing.HostPort;
-import io.sentinelha.proxy.session.InternalCommand;
 import io.sentinelha.resp.ProtocolException;
 import io.sentinelha.resp.ReplyLimits;
+import io.sentinelha.resp.RequestEncoder;
 import io.sentinelha.resp.RespReader;
 import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.net.TcpListeners;
@@ -136,7 +136,7 @@ public final class AdminConnection extends ByteToMessageDecoder {
         waitingSince = transport.nowMillis();
       }
       outstanding.add(then);
-      channel.write(Unpooled.wrappedBuffer(InternalCommand.encode(args)));
+      channel.write(Unpooled.wrappedBuffer(RequestEncoder.encode(args)));
     }
   }
 

@@ -2,6 +2,7 @@ package io.sentinelha.proxy.session;
 
 import static io.sentinelha.proxy.session.CommandClassifier.keyword;
 
+import io.sentinelha.resp.RequestEncoder;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -81,7 +82,7 @@ final class BlockingRequest {
       current.set(timeout, timeLeft(args.get(timeout), now - since));
     }
     sentBefore = true;
-    return InternalCommand.encode(current);
+    return RequestEncoder.encode(current);
   }
 
   private int timeoutIndex() {

@@ -1,6 +1,6 @@
 package io.sentinelha.proxy.session;
 
-import java.nio.charset.StandardCharsets;
+import io.sentinelha.resp.RequestEncoder;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -19,12 +19,12 @@ public final class InternalCommand {
 
   /** A command without which the session cannot continue. */
   static InternalCommand required(List<String> args, int replies) {
-    return new InternalCommand(encode(args), replies, reply -> !reply.isError());
+    return new InternalCommand(RequestEncoder.encode(args), replies, reply -> !reply.isError());
   }
 
   /** A command whose reply decides whether the session can continue. */
   static InternalCommand checked(Predicate<ReplyRelay> check, String... args) {
-    return new InternalCommand(encode(List.of(args)), 1, check);
+    return new InternalCommand(RequestEncoder.encode(List.of(args)), 1, check);
   }
 
   /** Requests whose errors do not matter to the proxy. */
@@ -39,15 +39,6 @@ public final class InternalCommand {
           return true;
         },
         args);
-  }
-
-  /** Encodes arguments that have one character per byte. */
-  public static byte[] encode(List<String> args) {
-    StringBuilder text = new StringBuilder().append('*').append(args.size()).append("\r\n");
-    for (String arg : args) {
-      text.append('$').append(arg.length()).append("\r\n").append(arg).append("\r\n");
-    }
-    return text.toString().getBytes(StandardCharsets.ISO_8859_1);
   }
 
   byte[] request() {

@@ -5,6 +5,7 @@ import static io.sentinelha.proxy.session.SessionContext.NEVER;
 import io.netty.buffer.Unpooled;
 import io.sentinelha.proxy.session.LinkState.Unlinked;
 import io.sentinelha.proxy.session.ServerLink.Phase;
+import io.sentinelha.resp.RequestEncoder;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -242,7 +243,7 @@ final class RequestDispatcher {
       return true;
     }
     requests.take(CommandKind.SCAN);
-    toServer(InternalCommand.encode(ScanCursors.forServer(args, server.info.id())));
+    toServer(RequestEncoder.encode(ScanCursors.forServer(args, server.info.id())));
     return true;
   }
 
@@ -269,14 +270,14 @@ final class RequestDispatcher {
     } else if (kind.blocks() && !queued) {
       sendBlocking(kind, args, server);
     } else if (kind == CommandKind.EXEC && session.transaction.isOpen()) {
-      sendInstead(CommandKind.DISCARD, args, InternalCommand.encode(List.of("DISCARD")));
+      sendInstead(CommandKind.DISCARD, args, RequestEncoder.encode(List.of("DISCARD")));
     } else if (kind == CommandKind.NOTIFICATIONS && session.notices.configure(args)) {
       requests.take(kind);
       session.answer(ProxyReplies.OK);
       session.acknowledge(kind, false);
     } else if (kind == CommandKind.SKIP_REPLY) {
       // The server checks the permission, and the proxy drops both replies.
-      sendInstead(kind, args, InternalCommand.encode(List.of("CLIENT", "REPLY", "ON")));
+      sendInstead(kind, args, RequestEncoder.encode(List.of("CLIENT", "REPLY", "ON")));
     } else {
       int expected = kind == CommandKind.SUBSCRIPTION ? session.state.confirmations(args) : 1;
       session.exclusive = new ExclusiveRequest(args, expected);
@@ -291,7 +292,7 @@ final class RequestDispatcher {
       return;
     }
     if (session.isReplySkipped()) {
-      toServer(InternalCommand.encode(List.of("CLIENT", "REPLY", "SKIP")));
+      toServer(RequestEncoder.encode(List.of("CLIENT", "REPLY", "SKIP")));
     }
     server.phase = Phase.PASSING_THROUGH;
     session.replies.passRaw();

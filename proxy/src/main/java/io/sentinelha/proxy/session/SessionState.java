@@ -2,6 +2,7 @@ package io.sentinelha.proxy.session;
 
 import static io.sentinelha.proxy.session.CommandClassifier.keyword;
 
+import io.sentinelha.resp.RequestEncoder;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -181,7 +182,7 @@ final class SessionState {
             into.add(
                 key.equals("select") || key.startsWith(TRACKING) || key.startsWith(FIELDSET)
                     ? InternalCommand.required(args, 1)
-                    : InternalCommand.optional(InternalCommand.encode(args), 1)));
+                    : InternalCommand.optional(RequestEncoder.encode(args), 1)));
     subscriptions.forEach(
         (command, names) -> {
           List<String> args = new ArrayList<>(List.of(command));

@@ -1,5 +1,6 @@
 package io.sentinelha.proxy.session;
 
+import io.sentinelha.resp.RequestEncoder;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashMap;
@@ -165,7 +166,7 @@ final class TransactionState {
     into.add(InternalCommand.required(List.of("MULTI"), 1));
     if (failed || !requests.isKept(bodyStart)) {
       // GET without a key makes the server answer EXEC with EXECABORT.
-      into.add(InternalCommand.optional(InternalCommand.encode(List.of("GET")), 1));
+      into.add(InternalCommand.optional(RequestEncoder.encode(List.of("GET")), 1));
     } else if (bodyReplies > 0) {
       into.add(InternalCommand.optional(requests.answeredSince(bodyStart), bodyReplies));
     }

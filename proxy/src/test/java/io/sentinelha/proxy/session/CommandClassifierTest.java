@@ -3,6 +3,7 @@ package io.sentinelha.proxy.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.Unpooled;
+import io.sentinelha.resp.RequestEncoder;
 import io.sentinelha.resp.RespValue;
 import java.util.Arrays;
 import java.util.List;
@@ -60,7 +61,7 @@ final class CommandClassifierTest {
   })
   void theServersFlagsDecide(String request, CommandKind kind) throws Exception {
     StreamWindow window = new StreamWindow(new BufferBudget(Long.MAX_VALUE));
-    window.append(Unpooled.wrappedBuffer(InternalCommand.encode(List.of(request.split(" ")))));
+    window.append(Unpooled.wrappedBuffer(RequestEncoder.encode(List.of(request.split(" ")))));
     RequestScanner scanner = new RequestScanner(window, () -> LEARNED);
     scanner.scan();
 

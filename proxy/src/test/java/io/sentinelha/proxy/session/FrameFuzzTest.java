@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.Unpooled;
 import io.sentinelha.resp.ProtocolException;
+import io.sentinelha.resp.RequestEncoder;
 import io.sentinelha.testkit.Soak;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,7 +70,7 @@ final class FrameFuzzTest {
       return List.of("\r\n", "*0\r\n", "*-1\r\n", args.get(0) + " 'a b'\n").get(random.nextInt(4));
     }
     random.ints(random.nextInt(4)).forEach(i -> args.add(noise(random)));
-    return new String(InternalCommand.encode(args), ISO_8859_1);
+    return new String(RequestEncoder.encode(args), ISO_8859_1);
   }
 
   private static String reply(Random random, int depth) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.sentinelha.resp.OnExecFailure;
+import io.sentinelha.resp.RequestEncoder;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -60,7 +61,7 @@ final class SessionHarness implements SessionEffects {
   static String encode(String... commands) {
     StringBuilder all = new StringBuilder();
     for (String command : commands) {
-      all.append(new String(InternalCommand.encode(List.of(command.split(" "))), ISO_8859_1));
+      all.append(new String(RequestEncoder.encode(List.of(command.split(" "))), ISO_8859_1));
     }
     return all.toString();
   }
