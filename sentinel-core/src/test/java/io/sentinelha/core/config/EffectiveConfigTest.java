@@ -142,15 +142,14 @@ class EffectiveConfigTest {
   }
 
   @Test
-  void aReplacedFileWinsOverALaterFailoverButKeepsItsOlderEpochForThePeersToCorrect()
-      throws Exception {
+  void aFailoverAfterTheFileWasReplacedWins() throws Exception {
     home.with(MAIN, string(text()));
     Endpoint next = new Endpoint("127.0.0.1", 4);
 
     assertThat(file.save(StateChanges.failOver(state, "orders", next, 5)).isSaved()).isTrue();
 
     var master = ConfigFile.open(source, () -> ID).config().state().primaries().get(0);
-    assertThat(master.address()).isEqualTo(REPLICA);
-    assertThat(master.configEpoch().value()).isEqualTo(4);
+    assertThat(master.address()).isEqualTo(next);
+    assertThat(master.configEpoch().value()).isEqualTo(5);
   }
 }
