@@ -39,7 +39,7 @@ public record RoleCommands(EngineContext ctx, MonitoredMaster master) {
     if (master.topology.isUnrelated(node)) {
       return Optional.of(LeftAlone.UNRELATED);
     }
-    if (new ReleasedNodes(ctx, master).isSplitOff(node)) {
+    if (master.topology.isSplitOff(node)) {
       return Optional.of(LeftAlone.SPLIT_OFF);
     }
     if (new ChangedLine(ctx, master).spares(node)) {

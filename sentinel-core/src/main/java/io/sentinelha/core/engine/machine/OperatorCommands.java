@@ -224,9 +224,10 @@ record OperatorCommands(EngineContext ctx, MasterRegistry registry) {
   }
 
   private void forget(MonitoredMaster master) {
-    if (new ReleasedNodes(ctx, master).releaseAll()) {
+    ReleasedNodes released = new ReleasedNodes(ctx, master);
+    if (released.releaseAll()) {
       List.copyOf(master.peerStates()).forEach(state -> registry.removePeer(master, state));
-      master.reset();
+      master.reset(released.needed());
     }
   }
 

@@ -101,6 +101,10 @@ public final class DataNode {
     return provenance.mayBeFormerMaster();
   }
 
+  boolean isReleased() {
+    return releasedAt != EngineTime.NEVER;
+  }
+
   Provenance provenance() {
     return provenance;
   }

@@ -25,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -397,11 +398,11 @@ public final class MonitoredMaster extends Schedulable {
     scheduleSave();
   }
 
-  /** SENTINEL RESET: forgets the replicas, the down state, the failover and the backoff. */
-  public void reset() {
+  /** SENTINEL RESET: forgets all other replicas, the down state, the failover and the backoff. */
+  public void reset(Set<DataNode> kept) {
     observer.close("an operator ran SENTINEL RESET");
     // Keep the address that clients were given.
-    topology.reset(address(), new ReleasedNodes(ctx, this).needed());
+    topology.reset(address(), kept);
     ignoredHellos.clear();
     resetFailureState();
     scheduleSave();
@@ -517,7 +518,7 @@ public final class MonitoredMaster extends Schedulable {
     Endpoint address = address();
     List<Endpoint> others = new ArrayList<>();
     for (DataNode replica : replicas()) {
-      if (new ReleasedNodes(ctx, this).isSplitOff(replica)) {
+      if (replica != current() && topology.isSplitOff(replica)) {
         continue; // After a restart, nothing would keep it from being erased.
       }
       // The promoted replica is the master already, and the former master will be its replica.

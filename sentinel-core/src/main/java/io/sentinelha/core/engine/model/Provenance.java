@@ -1,5 +1,7 @@
 package io.sentinelha.core.engine.model;
 
+import io.sentinelha.core.engine.Endpoint;
+
 /**
  * What this supervisor has seen of where a node's data came from. It decides whether the node may
  * be erased, and is not saved. {@link #after} has all transitions, and {@link ProvenanceRules}
@@ -102,15 +104,13 @@ record Provenance(Affiliation affiliation, Past past, Copy copy, Promotion promo
     return past != Past.NEVER_MASTER || isMember();
   }
 
-  void checkInvariants(DataNode node) {
+  /** For the node at this address, with its last INFO. */
+  void checkInvariants(Endpoint node, LastInfo info, boolean isMaster) {
+    Invariants.require(!holdsOnlyCopy() || !isMaster, "the master holds no only copy", node);
     Invariants.require(
-        !holdsOnlyCopy() || !node.isConfiguredMaster(), "the master holds no only copy", node);
+        !holdsOnlyCopy() || !info.data().isEmpty(), "an empty node holds no only copy", node);
     Invariants.require(
-        !holdsOnlyCopy() || !node.data().isEmpty(), "an empty node holds no only copy", node);
-    Invariants.require(
-        !hasSyncedUnseen() || !node.info().isReplica(),
-        "only a promoted node has synced unseen",
-        node);
+        !hasSyncedUnseen() || !info.isReplica(), "only a promoted node has synced unseen", node);
   }
 
   private Provenance with(Affiliation next) {

@@ -5,6 +5,7 @@ import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.KeyStats;
 import io.sentinelha.core.engine.NodeData;
 import io.sentinelha.core.engine.model.Provenance.Evidence;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -12,7 +13,7 @@ import java.util.stream.Stream;
  * whether it holds the only copy of the group's data. REPLICAOF erases a node, so a guess is not
  * enough for either. A test that a comment names has the scenario of that condition.
  */
-public record ProvenanceRules(Topology topology) {
+public record ProvenanceRules(DataNode master, Map<Endpoint, DataNode> replicas) {
 
   /**
    * Whether a sync from the other node would erase data that the other was seen to start without.
@@ -37,14 +38,14 @@ public record ProvenanceRules(Topology topology) {
   }
 
   void masterReported(LastInfo before) {
-    master().observe(Evidence.RELATED_TO_MASTER);
+    master.observe(Evidence.RELATED_TO_MASTER);
     // The replicas that answered while the master was loading could not be compared with it.
     // Until their next INFO, an unrelated server among them would be erased.
     // LeftAloneTest.anUnrelatedServerIsNotErasedBeforeTheMasterHasLoadedItsData
     if (before.data().keys().isEmpty()) {
-      topology.replicas().forEach(this::compareWithMaster);
+      replicas.values().forEach(this::compareWithMaster);
     }
-    topology.replicas().forEach(this::spareIfMasterStartedEmpty);
+    replicas.values().forEach(this::spareIfMasterStartedEmpty);
   }
 
   /** Ends or begins a replica's hold of the only copy. */
@@ -61,7 +62,7 @@ public record ProvenanceRules(Topology topology) {
    * EmptyPromotionTest.theNodesThatReturnKeepTheirData
    */
   void masterWillBe(DataNode next) {
-    for (DataNode node : topology.nodes()) {
+    for (DataNode node : Stream.concat(Stream.of(master), replicas.values().stream()).toList()) {
       if (node != next) {
         node.observe(
             holdsOnlyCopyFor(node, next)
@@ -83,11 +84,11 @@ public record ProvenanceRules(Topology topology) {
     boolean isUnrelatedMaster = node.provenance().isUnrelated() && !node.info().isReplica();
     boolean isRelated =
         (node.info().isReplica() && node.followsMaster())
-            || (!isUnrelatedMaster && node.data().sharesIdWith(master().data()));
+            || (!isUnrelatedMaster && node.data().sharesIdWith(master.data()));
     if (isRelated || node.provenance().isMember()) {
       node.observe(Evidence.RELATED_TO_MASTER);
       node.ownReplicas = node.info().attached();
-    } else if (master().data().keys().isPresent()) {
+    } else if (master.data().keys().isPresent()) {
       // Other keys alone prove nothing: a replica that restarts as a master takes writes too, and
       // must be demoted. Only a link to a server outside the group shows that it belongs elsewhere.
       // RoutinesTest.aReplicaThatReturnsAsAMasterAndIsWrittenToIsDemoted
@@ -108,7 +109,11 @@ public record ProvenanceRules(Topology topology) {
     // A member's own replica reconnects after the member's restart, and is no sign of another
     // group.
     // LeftAloneTest.aReplicaThatForgotItsMasterIsNotUnrelatedBecauseOfItsOwnReplica
-    return linked.anyMatch(at -> !topology.has(at) && !node.ownReplicas.contains(at));
+    return linked.anyMatch(at -> !isKnown(at) && !node.ownReplicas.contains(at));
+  }
+
+  private boolean isKnown(Endpoint address) {
+    return address.equals(master.address) || replicas.containsKey(address);
   }
 
   private boolean hasNothingToLose(DataNode replica, LastInfo before) {
@@ -121,20 +126,40 @@ public record ProvenanceRules(Topology topology) {
     // real data. A shared replication ID is not enough: the master may have loaded an old snapshot.
     // OnlyCopyTest.aReplicaThatCopiedTheEmptiedMasterBetweenTwoPollsHoldsNoOnlyCopy
     // OnlyCopyTest.aFormerMasterHoldsTheOnlyCopyUntilTheMasterHasAllOfIt
-    if (hasLostCopy || data.isEmpty() || data.isContainedIn(master().data())) {
+    if (hasLostCopy || data.isEmpty() || data.isContainedIn(master.data())) {
       return true;
     }
     // The INFO that shows a sync just before the promotion may come after the failover. Towards
     // other nodes the master still counts as empty, because its source may have been empty too.
     // OnlyCopyTest.aSyncJustBeforeThePromotionLeavesNoOnlyCopy
-    return master().provenance().hasSyncedUnseen() && continues(master(), data);
+    return master.provenance().hasSyncedUnseen() && continues(master, data);
+  }
+
+  /** Whether the replica has data that the master has restarted without. */
+  boolean provesLoss(DataNode replica) {
+    return master.restartTracker.provesLoss(replica.address, replica.data(), master.data())
+        && !mayHaveCopiedMaster(replica);
+  }
+
+  /**
+   * A restarted master takes a new replication ID when its first replica attaches, so an INFO from
+   * before that cannot tell its copy from older data.
+   */
+  boolean mayHaveCopiedMaster(DataNode replica) {
+    NodeData data = replica.data();
+    // The copy would pass for keys of another history, and a healthy master would be replaced.
+    // QuickMasterRestartTest.aReplicaThatHasCopiedTheRestartedMasterProvesNoLoss
+    boolean wasLinkedSince =
+        replica.followsMaster() && replica.info().linkedUntil() >= master.info().receivedAt();
+    return master.data().history().filter(own -> data.hasId(own.id())).isPresent()
+        || (wasLinkedSince && !data.hasIdOf(master.restartTracker.before()));
   }
 
   private void spareIfMasterStartedEmpty(DataNode replica) {
     // The master restarts empty, and stays because the replica with the data cannot be promoted.
     // That replica must not be sent to it, until another copy has become the master.
     // LeftAloneTest.theOnlyCopyIsNoLongerSparedOnceAnotherCopyIsTheMaster
-    if (replica.hasKeysUnlike(master()) && topology.provesLoss(replica)) {
+    if (replica.hasKeysUnlike(master) && provesLoss(replica)) {
       replica.observe(Evidence.MASTER_LACKS_ITS_DATA);
     }
   }
@@ -155,9 +180,5 @@ public record ProvenanceRules(Topology topology) {
   /** Whether the node's previous replication ID is one of this data. */
   private static boolean continues(DataNode node, NodeData data) {
     return node.info().history().filter(own -> data.hasId(own.previousId())).isPresent();
-  }
-
-  private DataNode master() {
-    return topology.master();
   }
 }

@@ -28,12 +28,13 @@ public record ReleasedNodes(EngineContext ctx, MonitoredMaster master) {
 
   /** Completes a reset that had to keep nodes. */
   public void run() {
-    if (master.replicas().stream().noneMatch(ReleasedNodes::isReleased)) {
+    if (master.replicas().stream().noneMatch(DataNode::isReleased)) {
       return;
     }
     // The saved state omits a node that is split off, which only a later INFO may show.
     List<Endpoint> saved = master.durable().replicas();
-    if (master.replicas().stream().anyMatch(r -> isSplitOff(r) && saved.contains(r.address))) {
+    if (master.replicas().stream()
+        .anyMatch(r -> master.topology.isSplitOff(r) && saved.contains(r.address))) {
       master.scheduleSave();
     }
     if (!canMasterList()) {
@@ -41,7 +42,7 @@ public record ReleasedNodes(EngineContext ctx, MonitoredMaster master) {
     }
     Set<DataNode> needed = needed();
     for (DataNode replica : List.copyOf(master.replicas())) {
-      if (!isReleased(replica) || needed.contains(replica) || isUnread(replica)) {
+      if (!replica.isReleased() || needed.contains(replica) || isUnread(replica)) {
         continue;
       }
       if (replica.isReachable() && replica.isReplicaOfMaster()) {
@@ -53,32 +54,18 @@ public record ReleasedNodes(EngineContext ctx, MonitoredMaster master) {
     }
   }
 
-  /** Whether it is a master of its own, or replicates from one, or from outside the group. */
-  public boolean isSplitOff(DataNode node) {
-    if (!isReleased(node) || node.info().receivedAt() == EngineTime.NEVER) {
-      return false;
-    }
-    DataNode root = master.topology.lastInChain(node);
-    if (!isReleased(root) || root == master.current() || root.task.beingPromoted) {
-      return false;
-    }
-    return root.info().isReplica()
-        ? root.info().replicationUp() && master.topology.upstream(root).isEmpty()
-        : root == node || root.isReachable();
-  }
-
   /**
    * The replicas that the last failover has yet to reconfigure, which the master cannot list, and
    * their sources, by which they are known not to be split off.
    */
-  Set<DataNode> needed() {
+  public Set<DataNode> needed() {
     Set<DataNode> needed = new HashSet<>();
     for (DataNode replica : master.replicas()) {
       if (replica.awaitsRepointing()
           && replica.isReachable()
           && replica.info().isReplica()
           && !replica.followsMaster()
-          && !isSplitOff(replica)) {
+          && !master.topology.isSplitOff(replica)) {
         needed.add(replica);
         master.topology.upstream(replica).ifPresent(needed::add);
       }
@@ -98,9 +85,5 @@ public record ReleasedNodes(EngineContext ctx, MonitoredMaster master) {
   /** Whether it owes an INFO since the reset. The operator may have split it off just before. */
   public boolean isUnread(DataNode node) {
     return node.isReachable() && node.info().receivedAt() < node.releasedAt;
-  }
-
-  private static boolean isReleased(DataNode node) {
-    return node.releasedAt != EngineTime.NEVER;
   }
 }

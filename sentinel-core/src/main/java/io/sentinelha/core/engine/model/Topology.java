@@ -1,7 +1,6 @@
 package io.sentinelha.core.engine.model;
 
 import io.sentinelha.core.engine.Endpoint;
-import io.sentinelha.core.engine.NodeData;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.context.EngineContext;
@@ -111,6 +110,23 @@ public final class Topology {
         && (node.provenance().isUnrelated() || isAddressReassigned(node));
   }
 
+  /**
+   * Whether a node that a reset has released is a master of its own, or replicates from one, or
+   * from outside the group.
+   */
+  public boolean isSplitOff(DataNode node) {
+    if (!node.isReleased() || node.info().receivedAt() == EngineTime.NEVER) {
+      return false;
+    }
+    DataNode root = lastInChain(node);
+    if (!root.isReleased() || root.task.beingPromoted) {
+      return false;
+    }
+    return root.info().isReplica()
+        ? root.info().replicationUp() && upstream(root).isEmpty()
+        : root == node || root.isReachable();
+  }
+
   /** The group's node that a replica replicates from, possibly under another name. */
   public Optional<DataNode> upstream(DataNode node) {
     LastInfo info = node.info();
@@ -179,7 +195,7 @@ public final class Topology {
   }
 
   /** Follows a node's masters within the group. In a cycle, the result is one of its replicas. */
-  DataNode lastInChain(DataNode start) {
+  private DataNode lastInChain(DataNode start) {
     DataNode node = start;
     for (int i = 0; i <= replicas.size() && node.info().isReplica(); i++) {
       node = upstream(node).orElse(node);
@@ -202,7 +218,7 @@ public final class Topology {
     long infoAt = master.info().receivedAt();
     long since = master.isDown() ? Math.min(infoAt, master.health.downSince) : infoAt;
     for (DataNode replica : replicas.values()) {
-      if (provesLoss(replica) && couldTakeOver(replica, since)) {
+      if (provenance().provesLoss(replica) && couldTakeOver(replica, since)) {
         return true;
       }
     }
@@ -225,23 +241,8 @@ public final class Topology {
     return answers && isInfoCurrent && info.priority() > 0 && !isUnrelated(replica);
   }
 
-  boolean provesLoss(DataNode replica) {
-    return master.restartTracker.provesLoss(replica.address, replica.data(), master.data())
-        && !mayHaveCopiedMaster(replica);
-  }
-
-  /**
-   * A restarted master takes a new replication ID when its first replica attaches, so an INFO from
-   * before that cannot tell its copy from older data.
-   */
-  private boolean mayHaveCopiedMaster(DataNode replica) {
-    NodeData data = replica.data();
-    // The copy would pass for keys of another history, and a healthy master would be replaced.
-    // QuickMasterRestartTest.aReplicaThatHasCopiedTheRestartedMasterProvesNoLoss
-    boolean wasLinkedSince =
-        replica.followsMaster() && replica.info().linkedUntil() >= master.info().receivedAt();
-    return master.data().history().filter(own -> data.hasId(own.id())).isPresent()
-        || (wasLinkedSince && !data.hasIdOf(master.restartTracker.before()));
+  private ProvenanceRules provenance() {
+    return new ProvenanceRules(master, replicas);
   }
 
   /** Applies a node's INFO reply, except for the role in it. */
@@ -250,14 +251,14 @@ public final class Topology {
     // A promoted node no longer reports its link, so its copy would pass for the lost data.
     // OnlyCopyTest.aPromotedCopyOfAnEmptiedMasterDoesNotEraseTheOnlyCopy
     boolean isPromoted = before.isReplica() && reply.role().equals(Optional.of(Role.PRIMARY));
-    if (isPromoted && mayHaveCopiedMaster(node)) {
+    if (isPromoted && provenance().mayHaveCopiedMaster(node)) {
       master.restartTracker.replicaSynced(node.address);
     }
     LastInfo info =
         before.updatedBy(
             reply, node.address, this::canonicalAddress, master.address, master.info(), now);
     node.apply(info, reply);
-    ProvenanceRules provenance = new ProvenanceRules(this);
+    ProvenanceRules provenance = provenance();
     provenance.reported(node, before);
     boolean lostMaster = before.replicationUp() && !info.replicationUp() && node.followsMaster();
     if (lostMaster || (info.masterLostWrites() && !before.masterLostWrites())) {
@@ -319,10 +320,9 @@ public final class Topology {
 
   void checkInvariants() {
     Invariants.require(!replicas.containsKey(master.address), "the master is no replica", master);
-    Invariants.require(master.releasedAt == EngineTime.NEVER, "the master is not released", master);
-    master.provenance().checkInvariants(master);
-    for (DataNode replica : replicas.values()) {
-      replica.provenance().checkInvariants(replica);
+    Invariants.require(!master.isReleased(), "the master is not released", master);
+    for (DataNode node : nodes()) {
+      node.provenance().checkInvariants(node.address, node.info(), node == master);
     }
   }
 
@@ -344,7 +344,7 @@ public final class Topology {
   void moveTo(Endpoint to) {
     DataNode former = master;
     DataNode next = replica(to).orElseGet(() -> create(to, Role.PRIMARY));
-    new ProvenanceRules(this).masterWillBe(next);
+    provenance().masterWillBe(next);
     next.releasedAt = EngineTime.NEVER;
     master = next;
     group.master = to;
