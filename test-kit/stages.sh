@@ -55,6 +55,7 @@ conda_program() {
 
 provide_programs() {
   stage "preparing the machine for the second tier" .ci/prepare tests
+  stage "providing Redis 6.2" conda_program OLDER_SERVER redis6 redis-server 6.2
   stage "providing Redis 8" conda_program NEWER_SERVER redis8 redis-server 8
   stage "providing Valkey 9" conda_program VALKEY_SERVER valkey9 valkey-server 9
   stage "providing redis-py 7" conda_program NEWER_PYTHON redis-py7 redis-py 7 python

@@ -15,23 +15,33 @@ public enum ServerBinary {
    * @throws IllegalStateException in the first tier, or if the program's variable is not set
    */
   public String path() {
-    // Fail even where Redis is installed, so that the first tier never comes to depend on it.
-    if ("first".equals(System.getProperty("tier"))) {
-      throw new IllegalStateException(
-          "a first-tier test starts " + this + "; mark the test @NeedsRedis");
-    }
+    requireSecondTier(name());
     return switch (this) {
       case REDIS -> "redis-server";
-      case REDIS_8 -> fromEnvironment("NEWER_SERVER");
-      case VALKEY_9 -> fromEnvironment("VALKEY_SERVER");
+      case REDIS_8 -> fromEnvironment("NEWER_SERVER", name());
+      case VALKEY_9 -> fromEnvironment("VALKEY_SERVER", name());
     };
   }
 
-  private String fromEnvironment(String variable) {
+  /** The program that OLDER_SERVER names: Redis 6.2, which tests use only as a source. */
+  public static String olderPath() {
+    requireSecondTier("Redis 6.2");
+    return fromEnvironment("OLDER_SERVER", "Redis 6.2");
+  }
+
+  /** Fails even where Redis is installed, so that the first tier never comes to depend on it. */
+  private static void requireSecondTier(String server) {
+    if ("first".equals(System.getProperty("tier"))) {
+      throw new IllegalStateException(
+          "a first-tier test starts " + server + "; mark the test @NeedsRedis");
+    }
+  }
+
+  private static String fromEnvironment(String variable, String server) {
     String path = System.getenv(variable);
     if (path == null || path.isEmpty()) {
       throw new IllegalStateException(
-          variable + " is not set; point it to a " + this + " server, or run bin/test --all");
+          variable + " is not set; point it to a " + server + " server, or run bin/test --all");
     }
     return path;
   }
