@@ -115,6 +115,12 @@ final class HelloSecretGroupTest {
 
     int next = group.awaitSwitch(WAIT_MILLIS);
 
+    // The leader gives clients the new address before it has ended the failover.
+    for (ServerProcess supervisor : group.supervisors()) {
+      Waits.until(
+          "the failover has ended",
+          () -> String.valueOf(next).equals(Query.master(supervisor.port).get("port")));
+    }
     Waits.until("writes resume", () -> writer.firstElsewhere(old.port, killedAt).isPresent());
     assertThat(writer.missingOn(next))
         .noneMatch(write -> write.port() == old.port && write.sequence() <= last.sequence());
