@@ -1,13 +1,8 @@
 package io.sentinelha.cli.init;
 
 import io.sentinelha.cli.client.CommandFailedException;
-import io.sentinelha.cli.client.ResultPrinter;
-import io.sentinelha.cli.init.GroupPlan.Level;
-import io.sentinelha.cli.init.GroupPlan.Server;
-import io.sentinelha.core.engine.IpLiteral;
 import io.sentinelha.resp.lines.IoReason;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -63,8 +57,6 @@ public final class InitCommand implements Callable<Integer> {
 
   static final String LOOPBACK = "127.0.0.1";
 
-  private static final int MIN_HOSTS = 3;
-
   @Spec private CommandSpec spec;
 
   @Option(names = "--help", usageHelp = true, description = "Show this help.")
@@ -74,12 +66,7 @@ public final class InitCommand implements Callable<Integer> {
   @Parameters(paramLabel = "DIR", description = "A new directory, or that of an earlier run.")
   private Path root = Path.of("");
 
-  @Option(
-      names = "--hosts",
-      paramLabel = "HOST",
-      split = ",",
-      description = "The machines' IP addresses or host names; at least three in the first run.")
-  private List<String> hosts = new ArrayList<>();
+  @Mixin private PlanOptions options = new PlanOptions();
 
   @Option(
       names = "--master-host",
@@ -88,77 +75,6 @@ public final class InitCommand implements Callable<Integer> {
           "The master's machine (default: the first one). A later run with this option does not"
               + " contact the group.")
   private Optional<String> masterHost = Optional.empty();
-
-  @Option(
-      names = "--name",
-      paramLabel = "NAME",
-      description = "The master's name (default: mymaster).")
-  private Optional<String> name = Optional.empty();
-
-  @Option(
-      names = "--server",
-      paramLabel = "SERVER",
-      description = "redis (default), valkey, or bundled for a lossless group.")
-  private Optional<Server> server = Optional.empty();
-
-  @Option(
-      names = {"--write-safety", "--level"},
-      paramLabel = "LEVEL",
-      description = "none, guarded (default), or with the bundled server lossless or linearizable.")
-  private Optional<Level> level = Optional.empty();
-
-  @Option(names = "--no-tls", description = "Do not encrypt connections.")
-  private boolean noTls;
-
-  @Option(names = "--no-proxy", description = "Run no proxy on the machines.")
-  private boolean noProxy;
-
-  @Option(
-      names = "--default-user",
-      description =
-          "For applications that send only a password: give the user 'default' a password, and the"
-              + " rights of 'app'.")
-  private boolean hasDefaultUser;
-
-  @Option(
-      names = "--plain-proxy",
-      description =
-          "For applications without TLS: let each proxy also listen unencrypted on "
-              + LOOPBACK
-              + ":"
-              + GroupPlan.PLAIN_PROXY_PORT
-              + ".")
-  private boolean plainProxy;
-
-  @Option(
-      names = "--cert-name",
-      paramLabel = "HOST",
-      split = ",",
-      description =
-          "A further host name or IP address for all certificates, such as a balancer's. In a"
-              + " later run, add --renew.")
-  private List<String> certificateNames = new ArrayList<>();
-
-  @Option(
-      names = "--metrics-bind",
-      paramLabel = "IP",
-      description = "Listen address of the metrics and the status page (default: 127.0.0.1).")
-  private Optional<String> metricsBind = Optional.empty();
-
-  @Option(
-      names = "--remove",
-      paramLabel = "HOST",
-      split = ",",
-      description = "Leave a retired machine out of the profile and of new files.")
-  private List<String> retired = new ArrayList<>();
-
-  @Option(
-      names = "--renew",
-      description =
-          "Issue new certificates for all machines, valid for "
-              + CertificateAuthority.NODE_DAYS
-              + " days.")
-  private boolean renews;
 
   @Option(
       names = AuthorityReplacement.OPTION,
@@ -211,13 +127,22 @@ public final class InitCommand implements Callable<Integer> {
 
   private void run(GroupDirectory directory) throws IOException, GeneralSecurityException {
     Optional<GroupPlan> saved = directory.readPlan();
-    GroupPlan plan = saved.map(earlier -> extend(earlier, directory)).orElseGet(this::newPlan);
+    GroupPlan plan =
+        saved
+            .map(earlier -> options.extend(earlier, directory))
+            .orElseGet(() -> options.newPlan(root));
+    if (authorityStep.isPresent() && !plan.tls()) {
+      throw usageError(AuthorityReplacement.OPTION + " needs a group with TLS");
+    }
+    InitOutput output =
+        new InitOutput(spec.commandLine().getOut(), spec.commandLine().getErr(), json, isDryRun);
+    boolean renews = options.renews();
     Map<String, String> link = link(plan, directory);
     Map<Replacement, ReplacementStep> steps = replacements(plan, saved.isEmpty(), directory);
     boolean changesAll = renews || !link.isEmpty() || !steps.isEmpty();
     List<Host> missing =
         plan.hosts().stream()
-            .filter(host -> changesAll || parse(hosts).contains(host))
+            .filter(host -> changesAll || options.hosts().contains(host))
             .filter(
                 host ->
                     saved.filter(earlier -> earlier.hosts().contains(host)).isEmpty()
@@ -237,9 +162,9 @@ public final class InitCommand implements Callable<Integer> {
     List<Host> changed = changesAll ? plan.hosts() : missing;
     List<String> warnings = new ArrayList<>();
     if (!isDryRun) {
-      GroupWriter writer = new GroupWriter(plan, directory, this::progress);
+      GroupWriter writer = new GroupWriter(plan, directory, output::progress);
       if (saved.isEmpty()) {
-        writer.createSecrets(hasDefaultUser);
+        writer.createSecrets(options.hasDefaultUser());
       }
       if (!link.isEmpty()) {
         writer.saveLink(link);
@@ -250,7 +175,7 @@ public final class InitCommand implements Callable<Integer> {
       List<Host> renewed =
           authorityStep.isPresent() ? authority.hostsToRenew() : renews ? plan.hosts() : missing;
       writer.write(changed, renewed, machines);
-      linkOptions.addUser(plan, directory, this::progress).ifPresent(warnings::add);
+      linkOptions.addUser(plan, directory, output::progress).ifPresent(warnings::add);
       if (!link.isEmpty() || !missing.isEmpty()) {
         warnings.addAll(LinkOptions.warnings(directory));
       }
@@ -265,7 +190,7 @@ public final class InitCommand implements Callable<Integer> {
       new HelloSecret(directory).reminder().ifPresent(warnings::add);
     }
     boolean reloads = saved.isPresent() && (renews || authorityStep.isPresent());
-    print(
+    output.print(
         new NextSteps(
             plan,
             directory,
@@ -286,7 +211,7 @@ public final class InitCommand implements Callable<Integer> {
     helloStep.ifPresent(step -> steps.put(new HelloSecret(directory), step));
     for (Map.Entry<Replacement, ReplacementStep> step : steps.entrySet()) {
       Replacement replacement = step.getKey();
-      if (isNew || renews || !hosts.isEmpty() || linkOptions.isGiven()) {
+      if (isNew || options.renews() || !options.hosts().isEmpty() || linkOptions.isGiven()) {
         throw usageError(
             replacement.option()
                 + " needs the directory of an earlier run, and no --hosts, --renew or --source");
@@ -307,139 +232,10 @@ public final class InitCommand implements Callable<Integer> {
     }
   }
 
-  private GroupPlan newPlan() {
-    List<Host> given = parse(hosts);
-    if (given.size() < MIN_HOSTS || !retired.isEmpty()) {
-      throw usageError(
-          root + " has no group yet: give --hosts with at least three machines, and no --remove");
-    }
-    Level safety =
-        level.orElse(server.equals(Optional.of(Server.BUNDLED)) ? Level.LOSSLESS : Level.GUARDED);
-    Server kind = server.orElse(safety.isLossless() ? Server.BUNDLED : Server.REDIS);
-    if (safety.isLossless() != (kind == Server.BUNDLED)) {
-      throw usageError(
-          safety.isLossless()
-              ? "--write-safety " + safety + " needs --server bundled"
-              : "--server bundled needs --write-safety lossless or linearizable, because its"
-                  + " service cannot save a new role");
-    }
-    if (!name.orElse("mymaster").matches("\\w[\\w.-]{0,63}")) {
-      throw usageError("--name takes up to 64 letters, digits, '.', '_' and '-'");
-    }
-    String bind = metricsBind.orElse(LOOPBACK);
-    if (!bind.matches("[\\w.:]+") || IpLiteral.canonical(bind).isEmpty()) {
-      throw usageError("--metrics-bind must be an IP address, such as 0.0.0.0");
-    }
-    return checked(
-        new GroupPlan(
-            GroupDirectory.randomHex(4),
-            name.orElse("mymaster"),
-            kind,
-            safety,
-            !noTls,
-            !noProxy,
-            plainProxy,
-            bind,
-            given.size() / 2 + 1,
-            given,
-            withNewNames(List.of())));
-  }
-
-  private GroupPlan extend(GroupPlan saved, GroupDirectory directory) {
-    requireUnchanged("--name", name, saved.name());
-    requireUnchanged("--server", server, saved.server());
-    requireUnchanged("--write-safety", level, saved.level());
-    requireUnchanged("--metrics-bind", metricsBind, saved.metricsBind());
-    if (noTls) {
-      requireUnchanged("--no-tls", Optional.of(false), saved.tls());
-    }
-    if (noProxy) {
-      requireUnchanged("--no-proxy", Optional.of(false), saved.proxy());
-    }
-    if ((hasDefaultUser && !directory.hasDefaultUser()) || (plainProxy && !saved.plainProxy())) {
-      throw usageError(
-          "init cannot add --default-user or --plain-proxy to the group in "
-              + root
-              + ", because it changes no installed machine: see 'Add them to a running group' in"
-              + " docs/security.md");
-    }
-    List<Host> names = withNewNames(saved.certificateNames());
-    if (!renews && saved.tls() && !names.equals(saved.certificateNames())) {
-      throw usageError("a new --cert-name needs new certificates on all machines: add --renew");
-    }
-    List<Host> all =
-        Stream.concat(saved.hosts().stream(), parse(hosts).stream())
-            .distinct()
-            .filter(host -> !parse(retired).contains(host))
-            .toList();
-    if (all.size() < MIN_HOSTS) {
-      throw usageError("fewer than three machines would remain: add the replacement with --hosts");
-    }
-    return checked(saved.with(all, names));
-  }
-
-  /** Earlier names stay, because clients may depend on them. */
-  private List<Host> withNewNames(List<Host> earlier) {
-    try {
-      Stream<Host> given =
-          certificateNames.stream()
-              .filter(text -> !text.equalsIgnoreCase("localhost") && !text.equals(LOOPBACK))
-              .map(Host::parse);
-      return Stream.concat(earlier.stream(), given).distinct().toList();
-    } catch (IllegalArgumentException e) {
-      throw usageError("--cert-name: " + e.getMessage());
-    }
-  }
-
-  private <T> void requireUnchanged(String option, Optional<T> given, T saved) {
-    if (given.isPresent() && !given.get().equals(saved)) {
-      throw usageError(
-          option + " differs from the group in " + root + ": omit it, or name a new directory");
-    }
-  }
-
-  private GroupPlan checked(GroupPlan plan) {
-    if (plan.hosts().stream().map(Host::isName).distinct().count() > 1) {
-      throw usageError("give all machines as host names, or all as IP addresses");
-    }
-    if (renews && !plan.tls()) {
-      throw usageError("--renew needs a group with TLS");
-    }
-    if (authorityStep.isPresent() && !plan.tls()) {
-      throw usageError(AuthorityReplacement.OPTION + " needs a group with TLS");
-    }
-    if (!plan.certificateNames().isEmpty() && !plan.tls()) {
-      throw usageError("--cert-name needs a group with TLS");
-    }
-    if (plan.plainProxy() && !(plan.tls() && plan.proxy())) {
-      throw usageError("--plain-proxy needs a group with TLS and proxies");
-    }
-    return plan;
-  }
-
-  private List<Host> parse(List<String> texts) {
-    List<Host> parsed = new ArrayList<>();
-    for (String text : texts) {
-      try {
-        Host host = Host.parse(text);
-        if (parsed.contains(host)) {
-          throw usageError(host + " is given twice");
-        }
-        if (GroupDirectory.RESERVED.contains(host.directoryName())) {
-          throw usageError(host + " is also the name of a file in DIR: add the machine's domain");
-        }
-        parsed.add(host);
-      } catch (IllegalArgumentException e) {
-        throw usageError(String.valueOf(e.getMessage()));
-      }
-    }
-    return parsed;
-  }
-
   private Host master(GroupPlan plan, boolean isNew, GroupDirectory directory, List<Host> missing)
       throws IOException {
     if (masterHost.isPresent()) {
-      Host named = parse(List.of(masterHost.get())).get(0);
+      Host named = options.parse(List.of(masterHost.get())).get(0);
       if (!plan.hosts().contains(named)) {
         throw usageError("--master-host must be one of the group's machines: " + plan.hosts());
       }
@@ -454,80 +250,6 @@ public final class InitCommand implements Callable<Integer> {
           current + " is the master: run 'sentinel switchover " + plan.name() + "' first");
     }
     return current;
-  }
-
-  private void progress(String text) {
-    if (!json) {
-      out().println(text);
-      out().flush();
-    }
-  }
-
-  private void print(NextSteps steps, ReplacementGuide guide, List<String> warnings)
-      throws IOException, GeneralSecurityException {
-    printResult(steps, guide);
-    out().flush();
-    // Last, so that the instructions do not scroll them away.
-    PrintWriter err = spec.commandLine().getErr();
-    warnings.forEach(warning -> err.println("warning: " + warning));
-    err.flush();
-  }
-
-  private void printResult(NextSteps steps, ReplacementGuide guide)
-      throws IOException, GeneralSecurityException {
-    GroupPlan plan = steps.plan();
-    if (json) {
-      ResultPrinter.json(
-          out(),
-          "Init",
-          Map.of(
-              "name",
-              plan.name(),
-              "server",
-              plan.server().toString(),
-              "writeSafety",
-              plan.level().toString(),
-              "dryRun",
-              isDryRun,
-              "hosts",
-              plan.hosts().stream().map(Host::text).toList(),
-              "written",
-              steps.machines().stream().map(Host::text).toList(),
-              "profile",
-              steps.directory().profile().toString(),
-              "install",
-              steps.installCommands(),
-              "check",
-              steps.checkCommands(),
-              "next",
-              isDryRun ? List.of() : guide.nextCommands()));
-      return;
-    }
-    ResultPrinter.line(
-        out(),
-        "%s: %s machines, server %s, write-safety %s, %s, %s",
-        plan.name(),
-        plan.hosts().size(),
-        plan.server(),
-        plan.level(),
-        plan.tls() ? "TLS" : "no TLS",
-        plan.proxy() ? "proxy" : "no proxy");
-    if (isDryRun) {
-      steps.machines().forEach(host -> progress("Would write " + steps.directory().machine(host)));
-      return;
-    }
-    if (!guide.taken().isEmpty()) {
-      guide.print(out(), steps);
-      return;
-    }
-    if (steps.machines().isEmpty()) {
-      progress("No machine is new. To write a machine's files again, first delete its directory.");
-    }
-    steps.print(out());
-  }
-
-  private PrintWriter out() {
-    return spec.commandLine().getOut();
   }
 
   private ParameterException usageError(String text) {
