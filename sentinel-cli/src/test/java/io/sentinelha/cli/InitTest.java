@@ -58,6 +58,43 @@ final class InitTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({"redis", "valkey"})
+  void aLosslessGroupOfStockServersHasHooksAndProxiesThatWait(String server) throws Exception {
+    String out = succeed(PLAIN + " --write-safety lossless --server " + server);
+
+    assertThat(read("a.test/" + server + ".conf"))
+        .contains("appendonly yes\nappendfsync always\n")
+        .doesNotContain("sync-replicas");
+    assertThat(read("a.test/proxy.conf")).contains("wait-replicas 1");
+    assertThat(read("a.test/sentinel.conf")).contains("write-safety mymaster lossless");
+    assertThat(read("a.test/hooks.conf")).contains("hook start");
+    assertThat(out).doesNotContain("the supervisors on port");
+  }
+
+  @Test
+  void aLaterRunConvertsAGuardedGroupAndTurnsItBack() throws Exception {
+    succeed(PLAIN);
+
+    String out = succeed("--write-safety lossless");
+
+    assertThat(out)
+        .containsSubsequence(
+            "c.test/install.sh", "appendonly yes", "mymaster write-safety lossless");
+    assertThat(succeed("--write-safety lossless")).isEqualTo(out);
+    assertThat(read("b.test/proxy.conf")).containsOnlyOnce("wait-replicas 1");
+    assertThat(read("b.test/sentinel.conf")).contains("lossless").doesNotContain("guarded");
+    succeed("--hosts d.test --master-host a.test");
+    assertThat(read("d.test/proxy.conf")).contains("wait-replicas 1");
+
+    assertThat(succeed("--write-safety guarded"))
+        .contains("write-safety guarded")
+        .doesNotContain("appendonly");
+    assertThat(read("d.test/proxy.conf"))
+        .contains("wait-replicas 0")
+        .doesNotContain("wait-replicas 1");
+  }
+
   @Test
   void aLaterRunReusesTheAuthorityAndTheSecrets() throws Exception {
     succeed("--hosts 2001:DB8:0::1,2001:db8::2,2001:db8::3 --name orders");
@@ -271,7 +308,8 @@ final class InitTest {
           --hosts a,b,secrets                            | 2 | name of a file
           --hosts a,b,c --name x;y                       | 2 | --name takes
           --hosts a,b,c --master-host d                  | 2 | one of the group
-          --hosts a,b,c --server redis --level lossless  | 2 | needs --server bundled
+          --hosts a,b,c --server redis --level linearizable | 2 | needs --server bundled
+          --hosts a,b,c --server redis --level lossless --no-proxy | 2 | a group with proxies
           --hosts a,b,c --server bundled --level guarded | 2 | cannot save a new role
           --hosts a,b,c --plain-proxy --no-proxy         | 2 | needs a group with TLS and proxies
           --hosts a,b,c --cert-name lb --no-tls          | 2 | needs a group with TLS

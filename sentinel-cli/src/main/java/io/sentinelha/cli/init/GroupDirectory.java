@@ -141,7 +141,7 @@ record GroupDirectory(Path root) {
         certificate-names=%s
         """
             .formatted(
-                format(),
+                format(plan),
                 plan.id(),
                 plan.name(),
                 plan.server(),
@@ -156,8 +156,11 @@ record GroupDirectory(Path root) {
   }
 
   /** The lowest that describes the directory, so that an earlier release can use it if possible. */
-  private String format() {
-    return SECRETS_OF_FORMAT_3.stream().map(this::secretFile).anyMatch(Files::exists) ? "3" : "2";
+  private String format(GroupPlan plan) {
+    return plan.proxiesWait()
+            || SECRETS_OF_FORMAT_3.stream().map(this::secretFile).anyMatch(Files::exists)
+        ? "3"
+        : "2";
   }
 
   /** Keeps those that an interrupted run has written. */

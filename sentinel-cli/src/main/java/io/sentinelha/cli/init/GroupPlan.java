@@ -76,12 +76,17 @@ record GroupPlan(
     return server == Server.BUNDLED;
   }
 
-  GroupPlan with(List<Host> otherHosts, List<Host> otherNames) {
+  /** Redis and Valkey cannot hold a reply back, so their proxies do. */
+  boolean proxiesWait() {
+    return level.isLossless() && !isBundled();
+  }
+
+  GroupPlan with(Level otherLevel, List<Host> otherHosts, List<Host> otherNames) {
     return new GroupPlan(
         id,
         name,
         server,
-        level,
+        otherLevel,
         tls,
         proxy,
         plainProxy,

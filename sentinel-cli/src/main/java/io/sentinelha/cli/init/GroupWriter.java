@@ -77,8 +77,8 @@ record GroupWriter(GroupPlan plan, GroupDirectory directory, Consumer<String> pr
     }
   }
 
-  /** That of an earlier release knows neither a link nor a hello secret. */
-  private static void updateScript(Path machine) throws IOException {
+  /** That of an earlier release knows no link, hello secret or change of level. */
+  static void updateScript(Path machine) throws IOException {
     Path script = machine.resolve(MachineFiles.SCRIPT);
     if (Files.exists(script)) {
       GroupDirectory.write(script, MachineFiles.updatedScript(Files.readString(script)));

@@ -47,7 +47,7 @@ import picocli.CommandLine.Spec;
     footerHeading = "%nExamples:%n",
     footer = {
       "  sentinel init orders --hosts 10.0.0.1,10.0.0.2,10.0.0.3",
-      "  sentinel init locks --hosts db1,db2,db3 --write-safety lossless",
+      "  sentinel init jobs --hosts db1,db2,db3 --server valkey --write-safety lossless",
       "  sentinel init orders --hosts 10.0.0.4 --remove 10.0.0.3",
       "  sentinel init orders --hosts db1,db2,db3 --source old:6379 --source-profile old.profile",
       "  sentinel init orders --renew --cert-name redis.example.com",
@@ -139,7 +139,11 @@ public final class InitCommand implements Callable<Integer> {
     boolean renews = options.renews();
     Map<String, String> link = link(plan, directory);
     Map<Replacement, ReplacementStep> steps = replacements(plan, saved.isEmpty(), directory);
-    boolean changesAll = renews || !link.isEmpty() || !steps.isEmpty();
+    boolean changesLevel = saved.filter(options::changesLevel).isPresent();
+    if (changesLevel) {
+      checkLevelChange(plan, directory, !steps.isEmpty());
+    }
+    boolean changesAll = renews || changesLevel || !link.isEmpty() || !steps.isEmpty();
     List<Host> missing =
         plan.hosts().stream()
             .filter(host -> changesAll || options.hosts().contains(host))
@@ -155,7 +159,7 @@ public final class InitCommand implements Callable<Integer> {
     }
     List<MachineFiles> machines = new ArrayList<>();
     if (!missing.isEmpty()) {
-      boolean onlyUpdates = renews || !steps.isEmpty();
+      boolean onlyUpdates = renews || changesLevel || !steps.isEmpty();
       Host master = master(plan, saved.isEmpty(), directory, onlyUpdates ? List.of() : missing);
       missing.forEach(host -> machines.add(new MachineFiles(plan, directory, host, master)));
     }
@@ -175,6 +179,9 @@ public final class InitCommand implements Callable<Integer> {
       List<Host> renewed =
           authorityStep.isPresent() ? authority.hostsToRenew() : renews ? plan.hosts() : missing;
       writer.write(changed, renewed, machines);
+      if (changesLevel) {
+        new LevelChange(plan, directory).updateMachines();
+      }
       linkOptions.addUser(plan, directory, output::progress).ifPresent(warnings::add);
       if (!link.isEmpty() || !missing.isEmpty()) {
         warnings.addAll(LinkOptions.warnings(directory));
@@ -197,9 +204,21 @@ public final class InitCommand implements Callable<Integer> {
             changed,
             reloads,
             !link.isEmpty(),
+            changesLevel,
             linkOptions.userCommand(directory, link)),
         new ReplacementGuide(steps),
         warnings);
+  }
+
+  private void checkLevelChange(GroupPlan plan, GroupDirectory directory, boolean replaces) {
+    if (replaces) {
+      throw usageError("give --write-safety in a run of its own, without a replacement");
+    }
+    if (plan.proxiesWait() && directory.hasLink()) {
+      throw usageError(
+          "a group with a link to a source cannot be lossless: first remove the link, as"
+              + " docs/moving-in.md describes");
+    }
   }
 
   /** The steps that the options ask for. All are checked before any is taken. */

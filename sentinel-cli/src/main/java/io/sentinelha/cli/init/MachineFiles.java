@@ -81,6 +81,9 @@ record MachineFiles(GroupPlan plan, GroupDirectory directory, Host host, Host ma
       lines.add("# The stop hook has waited for the replicas. A second wait would delay the save.");
       lines.add("shutdown-timeout 2");
     }
+    if (plan.proxiesWait()) {
+      lines.addAll(LevelChange.PERSISTENCE);
+    }
     if (plan.level() == GroupPlan.Level.LINEARIZABLE) {
       lines.add("sync-reads yes");
     }
@@ -149,6 +152,9 @@ record MachineFiles(GroupPlan plan, GroupDirectory directory, Host host, Host ma
     lines.add("sentinels " + plan.supervisors());
     lines.addAll(login("sentinel-user", "sentinel-pass", StandardUser.PROXY));
     lines.addAll(login("masteruser", "masterauth", StandardUser.PROXY));
+    if (plan.proxiesWait()) {
+      lines.add("wait-replicas 1");
+    }
     return lines;
   }
 

@@ -16,6 +16,7 @@ record NextSteps(
     List<Host> machines,
     boolean hasNewTlsFiles,
     boolean hasNewLink,
+    boolean hasNewLevel,
     Optional<String> userCommand) {
 
   /** The source gets the link's user first, so that a link which is running never lacks it. */
@@ -55,6 +56,9 @@ record NextSteps(
       commands.add(
           "sentinel set %s standby-link %s --all".formatted(plan.name(), GroupPlan.LINK_ADDRESS));
     }
+    if (hasNewLevel) {
+      commands.addAll(new LevelChange(plan, directory).commands());
+    }
     commands.add("sentinel doctor");
     return commands;
   }
@@ -69,18 +73,16 @@ record NextSteps(
       out.println("\nEach machine needs the " + packages + " sentinel-ha. Install the files:\n");
       machineCommands().forEach(command -> out.println("  " + command));
     }
-    out.println("\nThen check the group. Its members need about 15 s to find each other:\n");
+    out.println(
+        hasNewLevel
+            ? "\nThen change the running group, and check it:\n"
+            : "\nThen check the group. Its members need about 15 s to find each other:\n");
     checkCommands().forEach(command -> out.println("  " + command));
     if (hasNewLink) {
       out.println("\nIf this group is to copy the source, and give up its own data, run:\n");
       out.println("  sentinel standby follow " + plan.name());
     }
-    out.println(
-        "\nApplications connect to "
-            + (plan.proxy() ? "port " + GroupPlan.PROXY_PORT + " of any machine, or to " : "")
-            + "the supervisors on port "
-            + GroupPlan.SUPERVISOR_PORT
-            + ".");
+    out.println("\nApplications connect to " + entrance() + ".");
     out.println("  user            " + StandardUser.APP.userName());
     out.println("  password        in " + directory.secretFile(StandardUser.APP.userName()));
     if (plan.tls()) {
@@ -111,5 +113,14 @@ record NextSteps(
     }
     out.println(
         "\nKeep " + directory.root() + " safe: it has all secrets, and adds further machines.");
+  }
+
+  private String entrance() {
+    String proxies = "port " + GroupPlan.PROXY_PORT + " of any machine";
+    String supervisors = "the supervisors on port " + GroupPlan.SUPERVISOR_PORT;
+    if (plan.proxiesWait()) {
+      return proxies + ". Only writes through that port are lossless";
+    }
+    return plan.proxy() ? proxies + ", or to " + supervisors : supervisors;
   }
 }

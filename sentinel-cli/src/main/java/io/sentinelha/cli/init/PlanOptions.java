@@ -39,13 +39,15 @@ final class PlanOptions {
   @Option(
       names = "--server",
       paramLabel = "SERVER",
-      description = "redis (default), valkey, or bundled for a lossless group.")
+      description = "redis, valkey or bundled (default: redis, but bundled for a lossless group).")
   private Optional<Server> server = Optional.empty();
 
   @Option(
       names = {"--write-safety", "--level"},
       paramLabel = "LEVEL",
-      description = "none, guarded (default), or with the bundled server lossless or linearizable.")
+      description =
+          "none, guarded (default), lossless, or with the bundled server linearizable. A later run"
+              + " converts Redis or Valkey between guarded and lossless.")
   private Optional<Level> level = Optional.empty();
 
   @Option(names = "--no-tls", description = "Do not encrypt connections.")
@@ -105,6 +107,14 @@ final class PlanOptions {
     return parse(hosts);
   }
 
+  /** Also if the level is the saved one and no machine is named, so that a run can be repeated. */
+  boolean changesLevel(GroupPlan saved) {
+    return level
+        .filter(wanted -> LevelChange.isPossible(saved, wanted))
+        .filter(wanted -> wanted != saved.level() || hosts.isEmpty())
+        .isPresent();
+  }
+
   boolean renews() {
     return renews;
   }
@@ -122,13 +132,6 @@ final class PlanOptions {
     Level safety =
         level.orElse(server.equals(Optional.of(Server.BUNDLED)) ? Level.LOSSLESS : Level.GUARDED);
     Server kind = server.orElse(safety.isLossless() ? Server.BUNDLED : Server.REDIS);
-    if (safety.isLossless() != (kind == Server.BUNDLED)) {
-      throw usageError(
-          safety.isLossless()
-              ? "--write-safety " + safety + " needs --server bundled"
-              : "--server bundled needs --write-safety lossless or linearizable, because its"
-                  + " service cannot save a new role");
-    }
     if (!name.orElse("mymaster").matches("\\w[\\w.-]{0,63}")) {
       throw usageError("--name takes up to 64 letters, digits, '.', '_' and '-'");
     }
@@ -155,7 +158,9 @@ final class PlanOptions {
     Path root = directory.root();
     requireUnchanged(root, "--name", name, saved.name());
     requireUnchanged(root, "--server", server, saved.server());
-    requireUnchanged(root, "--write-safety", level, saved.level());
+    if (level.filter(wanted -> LevelChange.isPossible(saved, wanted)).isEmpty()) {
+      requireUnchanged(root, "--write-safety", level, saved.level());
+    }
     requireUnchanged(root, "--metrics-bind", metricsBind, saved.metricsBind());
     if (noTls) {
       requireUnchanged(root, "--no-tls", Optional.of(false), saved.tls());
@@ -182,7 +187,7 @@ final class PlanOptions {
     if (all.size() < MIN_HOSTS) {
       throw usageError("fewer than three machines would remain: add the replacement with --hosts");
     }
-    return checked(saved.with(all, names));
+    return checked(saved.with(level.orElse(saved.level()), all, names));
   }
 
   /** Earlier names stay, because clients may depend on them. */
@@ -205,7 +210,24 @@ final class PlanOptions {
     }
   }
 
+  private void checkLevel(GroupPlan plan) {
+    if (plan.isBundled() && !plan.level().isLossless()) {
+      throw usageError(
+          "--server bundled needs --write-safety lossless or linearizable, because its"
+              + " service cannot save a new role");
+    }
+    if (!plan.isBundled() && plan.level() == Level.LINEARIZABLE) {
+      throw usageError("--write-safety linearizable needs --server bundled");
+    }
+    if (plan.proxiesWait() && !plan.proxy()) {
+      throw usageError(
+          "--write-safety lossless on Redis or Valkey needs a group with proxies, because they"
+              + " hold each reply until a replica has the write");
+    }
+  }
+
   private GroupPlan checked(GroupPlan plan) {
+    checkLevel(plan);
     if (plan.hosts().stream().map(Host::isName).distinct().count() > 1) {
       throw usageError("give all machines as host names, or all as IP addresses");
     }

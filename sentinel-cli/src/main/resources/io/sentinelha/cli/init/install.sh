@@ -1,7 +1,8 @@
 #!/bin/sh
 # Installs the files of this directory on its machine, and starts the services. Run it as root,
 # after installing the Debian packages. It changes nothing unless all checks pass. It can be run
-# again: once it has succeeded, it only replaces the certificates, the link and the hello secret.
+# again: once it has succeeded, it only replaces the certificates, the link, the hello secret and a
+# write-safety that init has changed.
 set -eu
 # SETTINGS
 cd "$(dirname "$0")"
@@ -56,6 +57,11 @@ check_services() {
   require_ports sentinel-ha sentinel.conf
   require_ports sentinel-ha-proxy proxy.conf
   is_installed $etc/sentinel.conf || require_empty /var/lib/sentinel-ha
+}
+
+has_append_only_file() {
+  complete='^aof_(enabled:1|rewrite_in_progress:0|rewrite_scheduled:0|last_bgrewrite_status:ok)'
+  [ "$($server-cli info persistence 2>&1 | grep -Ec "$complete")" = 4 ]
 }
 
 survives_restart() {
@@ -113,6 +119,14 @@ check_server() {
     *Keyspace*) ;;
     *) $is_master || fail "cannot check that this server is empty: start $server-server on its default port" ;;
   esac
+  # With appendonly, the server would ignore its snapshot, and start empty.
+  if grep -qx 'appendonly yes' $server.conf && ! has_append_only_file; then
+    case $info in
+      *keys=*) fail "this server's keys are not in an append-only file, so its restart would lose them: run '$server-cli config set appendonly yes', and wait for the rewrite" ;;
+      *Keyspace*) ;;
+      *) fail "cannot check that this server's keys are in an append-only file: start $server-server on its default port" ;;
+    esac
+  fi
 }
 
 # put GROUP DIRECTORY FILE...: a running process never reads half a file.
@@ -164,9 +178,29 @@ hello_checksum() {
   grep -aE "$hello_lines" sentinel.conf | sha256sum
 }
 
+level_line() {
+  grep -a '^sentinel write-safety ' sentinel.conf || true
+}
+
 mark_installed() {
-  { echo "$marker" && hello_checksum; } >$etc/installed.new
+  { echo "$marker" && hello_checksum && level_line; } >$etc/installed.new
   mv -f $etc/installed.new $etc/installed
+}
+
+# Only a group that is or was lossless has wait-replicas. The line goes into this group's section.
+update_level() {
+  if ! wait=$(grep -as '^wait-replicas ' proxy.conf) || grep -qxF "$(level_line)" $etc/installed; then return; fi
+  level=$(level_line)
+  cp -p $etc/proxy.conf $etc/proxy.conf.new
+  awk -v section="$(grep -am1 '^master ' proxy.conf)" -v wait="$wait" '
+    $1 == "master" { inside = ($1 " " $2 == section) }
+    !(inside && $1 == "wait-replicas")
+    inside && $1 == "master" { print wait }' $etc/proxy.conf >$etc/proxy.conf.new
+  cp -p $etc/sentinel.conf $etc/sentinel.conf.new
+  { grep -avF "${level% *} " $etc/sentinel.conf && echo "$level"; } >$etc/sentinel.conf.new
+  for name in proxy.conf sentinel.conf; do mv -f $etc/$name.new $etc/$name; done
+  echo "Reloading sentinel-ha-proxy for write-safety ${level##* }"
+  systemctl reload-or-restart sentinel-ha-proxy || fail "sentinel-ha-proxy did not reload: see 'journalctl -u sentinel-ha-proxy', and then run this again"
 }
 
 update_hello_secret() {
@@ -181,7 +215,6 @@ update_hello_secret() {
   mv -f $new $etc/sentinel.conf
   echo "Restarting sentinel-ha for its hello secret"
   systemctl restart sentinel-ha || fail "sentinel-ha did not start: see 'journalctl -u sentinel-ha', and then run this again"
-  mark_installed
 }
 
 conf=/etc/$server/$server.conf server_unit=$server-server
@@ -191,7 +224,9 @@ hooks=/etc/systemd/system/$server_unit.service.d/00-sentinel-ha.conf
 [ "$(id -u)" = 0 ] || fail "run this as root"
 [ -d $etc ] || fail "$etc is missing: install the package sentinel-ha first"
 if is_installed $etc/installed && is_installed $etc/sentinel.conf; then
+  update_level
   update_hello_secret
+  mark_installed
   put_certificates
   if [ -f link.conf ] && ! cmp -s link.conf $etc/link.conf; then restart=yes; else restart=; fi
   put_link
@@ -199,7 +234,7 @@ if is_installed $etc/installed && is_installed $etc/sentinel.conf; then
     echo "Restarting sentinel-ha-proxy for its new link"
     systemctl restart sentinel-ha-proxy || fail "sentinel-ha-proxy did not start: see 'journalctl -u sentinel-ha-proxy'"
   fi
-  echo "Already installed: replaced only the certificates, the link and the hello secret, if there are any. Delete $PWD, which holds secrets."
+  echo "Already installed: replaced only the certificates, the link, the hello secret and a changed write-safety, if there are any. Delete $PWD, which holds secrets."
   exit 0
 fi
 check_services
