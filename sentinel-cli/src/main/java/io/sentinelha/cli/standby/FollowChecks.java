@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 final class FollowChecks {
 
   /** Redis 8 and Valkey 9.1 list these parts of themselves as modules. */
-  private static final List<String> BUILT_IN = List.of("", "vectorset", "lua");
+  static final List<String> BUILT_IN = List.of("", "vectorset", "lua");
 
   private FollowChecks() {}
 

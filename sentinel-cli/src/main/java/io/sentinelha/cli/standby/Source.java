@@ -1,7 +1,6 @@
 package io.sentinelha.cli.standby;
 
 import io.sentinelha.cli.client.CommandFailedException;
-import io.sentinelha.cli.client.Connection;
 import io.sentinelha.cli.client.Instance;
 import io.sentinelha.cli.client.NodeConnection;
 import io.sentinelha.cli.client.Poll;
@@ -11,13 +10,11 @@ import io.sentinelha.cli.client.SupervisorConnection;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.quorum.standby.GroupRole.Kind;
 import io.sentinelha.quorum.standby.SourceFacts;
-import io.sentinelha.quorum.standby.WriteStop;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The source of a standby, as a switchover stops it and lets it write again. Supervisors of this
@@ -25,13 +22,11 @@ import java.util.function.Supplier;
  */
 final class Source implements AutoCloseable {
 
-  private static final String REPLICAS = "min-replicas-to-write";
-  private static final String LAG = "min-replicas-max-lag";
-
   private final SupervisorClient client;
   private final SourceFacts facts;
   private final Optional<ModeClient> supervised;
   private final Nodes nodes;
+  private final FurtherReplicas further;
   private List<SupervisorClient> supervisors = List.of();
 
   private Source(SupervisorClient client, SourceFacts facts, Progress progress) {
@@ -44,6 +39,8 @@ final class Source implements AutoCloseable {
             : Optional.empty();
     this.nodes =
         isLone ? Nodes.of(client, client.endpoint(), List.of()) : Nodes.of(client, facts.name());
+    this.further =
+        supervised.isPresent() ? FurtherReplicas.NONE : FurtherReplicas.of(client, nodes);
   }
 
   /** Connects to the source that the link has reported. */
@@ -92,24 +89,48 @@ final class Source implements AutoCloseable {
     return nodes.master();
   }
 
-  /** Fails unless {@link #stop} would reach everything that could take a write. */
-  void requireStoppable(boolean isForced) {
-    if (supervised.isPresent()) {
-      supervisors = explained(supervised.get()::all);
-      return;
-    }
-    List<Endpoint> down = unreachedReplicas();
-    if (!isForced && !down.isEmpty()) {
+  SourceFacts facts() {
+    return facts;
+  }
+
+  /** Fails if the profile has led to another server than the link's. */
+  void requireSameAsLink() {
+    if (!master().info().runId().equals(Optional.of(facts.runId()))) {
       throw new CommandFailedException(
-          "the source's replica %s is down, so it could return, be promoted and take writes. Start it, or send the source's Sentinels 'SENTINEL RESET %s' if it is gone for good"
-              .formatted(down.get(0), facts.name()));
+          "nothing was changed: from here, %s is not the server %s that the link follows. Check --source-profile, or try again if the source has just failed over"
+              .formatted(master().address(), facts.address()));
     }
-    nodes.all().forEach(node -> set(node, REPLICAS, guardOf(node).minReplicas()));
+  }
+
+  /** The servers that the command itself changes, the master last. */
+  List<ServerStop> servers() {
+    return Stream.concat(further.reached().stream(), nodes.all().stream())
+        .map(ServerStop::new)
+        .filter(server -> supervised.isEmpty() || server.needsScriptStop())
+        .toList();
+  }
+
+  /** Fails unless the servers accept the requests of {@link #stop}. */
+  void requireStoppable() {
+    if (supervised.isEmpty()) {
+      servers().forEach(ServerStop::rehearseCommands);
+    }
+    servers().forEach(ServerStop::rehearseScripts);
+  }
+
+  /** Fails unless all supervisors answer, if the source has any. */
+  void requireSupervisors() {
+    supervised.ifPresent(group -> supervisors = explained(group::all));
+  }
+
+  /** The replicas that no Sentinel lists, and that {@link #stop} misses. */
+  List<Endpoint> unstoppableReplicas() {
+    return further.missed();
   }
 
   /** The replicas that {@link #stop} and {@link #resume} miss, because they are down. */
   List<Endpoint> unreachedReplicas() {
-    if (supervised.isPresent() || facts.sentinels().isEmpty()) {
+    if (servers().isEmpty() || facts.sentinels().isEmpty()) {
       return List.of();
     }
     return client.request("REPLICAS", facts.name()).instances().stream()
@@ -120,15 +141,11 @@ final class Source implements AutoCloseable {
 
   /** Returns once the master refuses writes. */
   void stop() {
-    if (supervised.isEmpty()) {
-      for (NodeConnection node : nodes.all()) {
-        WriteStop stopped = guardOf(node).stopped();
-        set(node, REPLICAS, stopped.minReplicas());
-        set(node, LAG, stopped.maxLagSeconds());
-      }
-      return;
-    }
-    ModeClient group = supervised.get();
+    supervised.ifPresentOrElse(this::stop, () -> servers().forEach(ServerStop::stopCommands));
+    servers().forEach(ServerStop::stopScripts);
+  }
+
+  private void stop(ModeClient group) {
     ModeStatus status = group.settled();
     if (status.role() == Kind.PRIMARY) {
       group.change(status, Kind.STOPPED);
@@ -138,14 +155,11 @@ final class Source implements AutoCloseable {
   }
 
   /** Undoes {@link #stop}, also that of an earlier command. */
-  void resume() {
+  void resume(boolean mayRewrite) {
+    // The guard is set first and lifted last, because the link recognizes a stop by it.
+    servers().forEach(server -> server.resumeScripts(mayRewrite));
     if (supervised.isEmpty()) {
-      for (NodeConnection node : nodes.all()) {
-        WriteStop resumed = guardOf(node).resumed();
-        set(node, LAG, resumed.maxLagSeconds());
-        set(node, REPLICAS, resumed.minReplicas());
-      }
-      save();
+      servers().forEach(server -> server.resumeCommands(mayRewrite));
       return;
     }
     ModeClient group = supervised.get();
@@ -161,61 +175,24 @@ final class Source implements AutoCloseable {
 
   private void awaitMaster(ModeClient group, boolean isStopped) {
     Poll poll = Poll.every(ModeClient.INTERVAL).atMost(ModeClient.PATIENCE);
-    while (guardOf(master()).isStopped() != isStopped) {
-      group.pause(poll, "the source's supervisors have not changed " + REPLICAS + " on its master");
-    }
-  }
-
-  /** Keeps an outside server's setting across a restart; returns the nodes that cannot. */
-  List<Endpoint> save() {
-    return supervised.isPresent()
-        ? List.of()
-        : nodes.all().stream().filter(node -> !rewrites(node)).map(Connection::address).toList();
-  }
-
-  private static boolean rewrites(NodeConnection node) {
-    try {
-      return node.attempt("CONFIG", "REWRITE").isPresent();
-    } catch (IOException e) {
-      return false;
+    while (new ServerStop(master()).guard().isStopped() != isStopped) {
+      group.pause(
+          poll,
+          "the source's supervisors have not changed " + ServerStop.REPLICAS + " on its master");
     }
   }
 
   /** Whether the node that was stopped as the master still is the master, and still is stopped. */
   boolean isStopped() {
-    return guardOf(master()).isStopped()
+    return new ServerStop(master()).isStopped()
         && Nodes.refreshed(master()).isMaster()
         && (facts.sentinels().isEmpty()
             || client.masterAddress(facts.name()).equals(master().address()));
   }
 
-  private static WriteStop guardOf(NodeConnection node) {
-    try {
-      Map<String, String> settings = node.settings("min-replicas-*");
-      return new WriteStop(
-          Integer.parseInt(settings.getOrDefault(REPLICAS, "0")),
-          Integer.parseInt(settings.getOrDefault(LAG, "0")));
-    } catch (IOException e) {
-      throw failure(node, e);
-    }
-  }
-
-  private static void set(NodeConnection node, String name, int value) {
-    try {
-      node.call("CONFIG", "SET", name, Integer.toString(value));
-    } catch (IOException e) {
-      throw failure(node, e);
-    }
-  }
-
-  private static CommandFailedException failure(NodeConnection node, IOException e) {
-    return new CommandFailedException(
-        "CONFIG failed on the source's server %s (%s). The login of --source-profile needs CONFIG GET and CONFIG SET there"
-            .formatted(node.address(), Connection.reason(e)));
-  }
-
   @Override
   public void close() {
+    further.reached().forEach(NodeConnection::close);
     nodes.close();
   }
 }

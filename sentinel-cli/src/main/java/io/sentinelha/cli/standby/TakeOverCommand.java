@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -44,7 +45,6 @@ final class TakeOverCommand extends ClientCommand {
   private static final String UNFINISHED =
       "the source may be stopped, so that no group takes writes. Run the command again, or with --abort";
 
-  /** Redis counts the commands of its master that have failed on it. */
   private static final long MAX_LAG_MILLIS = 5_000;
 
   @Mixin private MasterName.Required master = new MasterName.Required();
@@ -63,8 +63,15 @@ final class TakeOverCommand extends ClientCommand {
 
   @Option(
       names = "--force",
-      description = "Go on although users or settings differ, or a replica of the source is down.")
+      description =
+          "Go on although users, settings or the numbers of expiring keys differ, or a part of the source cannot be stopped.")
   private boolean isForced;
+
+  @Option(
+      names = SourceFiles.OPTION,
+      description =
+          "Do not save the stop in the files of the source's servers. A restart then ends it.")
+  private boolean keepsFiles;
 
   @Option(names = "--yes", description = "Do not ask.")
   private boolean yes;
@@ -96,11 +103,7 @@ final class TakeOverCommand extends ClientCommand {
     }
     SourceFacts facts = group.link().source();
     try (Source source = Source.open(facts, sourceProfile, group.progress())) {
-      if (!source.master().info().runId().equals(Optional.of(facts.runId()))) {
-        throw new CommandFailedException(
-            "nothing was changed: from here, %s is not the server %s that the link follows. Check --source-profile, or try again if the source has just failed over"
-                .formatted(source.master().address(), facts.address()));
-      }
+      source.requireSameAsLink();
       return aborts ? abort(group, source) : switchOver(group, source);
     }
   }
@@ -113,8 +116,16 @@ final class TakeOverCommand extends ClientCommand {
       return false;
     }
     try (Source source = Source.open(facts.get(), sourceProfile, group.progress())) {
-      return source.isStopped();
+      boolean isStopped = source.isStopped();
+      if (isStopped && !aborts && !dryRun) {
+        files().saveAfterPromotion(source); // The earlier command may have ended before that.
+      }
+      return isStopped;
     }
+  }
+
+  private SourceFiles files() {
+    return new SourceFiles(!keepsFiles, this::warn);
   }
 
   private CommandFailedException finished() {
@@ -135,7 +146,7 @@ final class TakeOverCommand extends ClientCommand {
       return report(
           "dry-run", "The source " + source.master().address() + " would take writes again.");
     }
-    if (!TakeOver.abort(group, source)) {
+    if (!TakeOver.abort(group, source, files())) {
       throw finished();
     }
     warnMissed(source);
@@ -147,9 +158,10 @@ final class TakeOverCommand extends ClientCommand {
 
   private int switchOver(ModeClient group, Source source) {
     group.await(TakeOverCommand::whyNotCurrent);
-    source.requireStoppable(isForced);
+    source.requireSupervisors();
+    source.requireStoppable();
     try (Nodes own = Nodes.of(target, group.name())) {
-      check(own, source);
+      check(group, own, source);
     }
     String plan =
         "the source %s stops taking writes, and %s becomes the primary"
@@ -165,6 +177,7 @@ final class TakeOverCommand extends ClientCommand {
     } finally {
       hook.remove();
     }
+    files().saveAfterPromotion(source);
     String head = group.awaitMaster();
     return report(
         "done",
@@ -184,7 +197,7 @@ final class TakeOverCommand extends ClientCommand {
     return isCurrent ? "" : "the standby has not caught up with its source";
   }
 
-  private void check(Nodes own, Source source) {
+  private void check(ModeClient group, Nodes own, Source source) {
     NodeConnection head = own.master();
     if (head.info().isIncomplete() || head.facts().upstream().failedCommands() > 0) {
       throw new CommandFailedException(
@@ -198,9 +211,14 @@ final class TakeOverCommand extends ClientCommand {
       throw new CommandFailedException(
           "nothing was changed: the source has just failed over; try again");
     }
+    KeyCounts.whileRunning(source.master(), head)
+        .ifPresent(counts -> counts.requireEqual(group.name(), isForced));
     TakeOverChecks checks;
     try {
-      checks = TakeOverChecks.of(source.master(), head);
+      checks = TakeOverChecks.of(source, head, !keepsFiles);
+      AffectedClients.of(group)
+          .bySwitchover(ListedClient.of(source.master()).orElse(List.of()))
+          .forEach(this::warn);
     } catch (IOException e) {
       throw NodeConnection.failure("nothing was changed: the comparison with the source", e);
     }
@@ -217,8 +235,8 @@ final class TakeOverCommand extends ClientCommand {
   private void takeOver(ModeClient group, Nodes own, Source source, ModeStatus from) {
     String why = "the standby has changed meanwhile, or no majority of its supervisors agreed";
     try {
-      if (new TakeOver(group, own, source)
-          .run(from, Duration.ofMillis(timeoutMillis), this::warnUnsaved)) {
+      if (new TakeOver(group, own, source, files())
+          .run(from, Duration.ofMillis(timeoutMillis), isForced)) {
         return;
       }
     } catch (CommandFailedException e) {
@@ -226,7 +244,7 @@ final class TakeOverCommand extends ClientCommand {
     }
     // The old connections may be what has failed.
     try (Source again = source.reopen(group.progress())) {
-      if (!TakeOver.abort(group, again)) {
+      if (!TakeOver.abort(group, again, files())) {
         return; // Only the answer was lost.
       }
       warnMissed(again);
@@ -236,13 +254,6 @@ final class TakeOverCommand extends ClientCommand {
           why + "\nThen the abort failed: " + e.text() + "\nNow " + UNFINISHED);
     }
     throw new CommandFailedException("aborted, and the source takes writes again: " + why);
-  }
-
-  private void warnUnsaved(Endpoint node) {
-    warn(
-        "the source's server "
-            + node
-            + " cannot save its configuration, and takes writes again if it restarts");
   }
 
   private void warnMissed(Source source) {

@@ -47,7 +47,7 @@ final class TakeOverChecksTest {
     lacks("link", client("", "N", "info", "link")); // It replicates from a replica.
     lacks("watcher", client("sentinel-1234-cmd", "N", "publish", "watcher"));
     lacks("root", client("", "N", "client|list", "root"));
-    lacks("admin", client("", "N", "get", "admin"));
+    lacks("admin", client("", "N", "ping", "admin"));
 
     assertThat(checks.objections()).isEmpty();
     assertThat(checks.warnings()).isEmpty();

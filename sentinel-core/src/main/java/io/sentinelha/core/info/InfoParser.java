@@ -39,7 +39,7 @@ final class InfoParser {
   private final List<ListedReplica> replicas = new ArrayList<>();
   private final List<String> modules = new ArrayList<>();
   private final Map<Integer, Long> keys = new HashMap<>();
-  private boolean hasExpiringKeys;
+  private final Map<Integer, Long> expiring = new HashMap<>();
   private boolean hasExpiringFields;
 
   private InfoParser() {}
@@ -57,7 +57,7 @@ final class InfoParser {
       addReplica(value);
     } else if (isNumbered(name, "db")) {
       keys.put(Integer.valueOf(name.substring(2)), count(part(value, "keys")));
-      hasExpiringKeys |= count(part(value, "expires")) > 0;
+      expiring.put(Integer.valueOf(name.substring(2)), count(part(value, "expires")));
       hasExpiringFields |= count(part(value, "subexpiry")) > 0;
     } else {
       fields.put(name, value);
@@ -99,7 +99,8 @@ final class InfoParser {
             count("used_memory") - count("mem_not_counted_for_evict"),
             count("used_memory_dataset"),
             count("java_dataset_max"),
-            count("lazyfree_pending_objects")),
+            count("lazyfree_pending_objects"),
+            count("number_of_cached_scripts")),
         persistence(),
         new Loading(
             count("loading_total_bytes"),
@@ -123,7 +124,8 @@ final class InfoParser {
             is("replication_leading", "0"),
             dataLostBy()),
         new Handover(is("hand_over_on_shutdown", "1"), number(find("hand_over_wait_milliseconds"))),
-        new Keyspace(Map.copyOf(keys), hasExpiringKeys, count("evicted_keys"), common.keyStats()),
+        new Keyspace(
+            Map.copyOf(keys), Map.copyOf(expiring), count("evicted_keys"), common.keyStats()),
         new Voting(common.abstains(), is("sentinelha_votes_in_tilt", "1")));
   }
 

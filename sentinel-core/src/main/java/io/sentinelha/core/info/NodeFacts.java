@@ -84,7 +84,8 @@ public record NodeFacts(
       long counted,
       long dataset,
       long datasetLimit,
-      long pendingFrees) {}
+      long pendingFrees,
+      long cachedScripts) {}
 
   /** How the last attempt to write a file ended. */
   public enum Outcome {
@@ -224,9 +225,14 @@ public record NodeFacts(
    * The keys.
    *
    * @param keys by the number of each database that has some
+   * @param expiring those of them that have an expiry time
    */
   public record Keyspace(
-      Map<Integer, Long> keys, boolean hasExpiringKeys, long evictedKeys, KeyStats stats) {
+      Map<Integer, Long> keys, Map<Integer, Long> expiring, long evictedKeys, KeyStats stats) {
+
+    public boolean hasExpiringKeys() {
+      return expiring.values().stream().anyMatch(count -> count > 0);
+    }
 
     /** The keys in one database, or in all. */
     public long keysIn(Optional<Integer> database) {

@@ -1,0 +1,184 @@
+package io.sentinelha.cli.standby;
+
+import io.sentinelha.cli.client.CommandFailedException;
+import io.sentinelha.cli.client.Connection;
+import io.sentinelha.cli.client.NodeConnection;
+import io.sentinelha.core.acl.AclRules;
+import io.sentinelha.core.info.NodeFacts;
+import io.sentinelha.quorum.standby.WriteStop;
+import io.sentinelha.resp.RespValue;
+import io.sentinelha.resp.client.RespClient;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Stops the writes of one server of a source, saves that, and undoes it. */
+record ServerStop(NodeConnection node) {
+
+  static final String REPLICAS = "min-replicas-to-write";
+  private static final String LAG = "min-replicas-max-lag";
+  private static final List<String> REWRITE = List.of("CONFIG", "REWRITE");
+
+  WriteStop guard() {
+    Map<String, String> settings =
+        RespClient.toMap(call(List.of("CONFIG", "GET", "min-replicas-*")));
+    return new WriteStop(
+        Integer.parseInt(settings.getOrDefault(REPLICAS, "0")),
+        Integer.parseInt(settings.getOrDefault(LAG, "0")));
+  }
+
+  /** Sends the request of {@link #stopCommands} in a form that changes nothing. */
+  void rehearseCommands() {
+    call(set(REPLICAS, guard().minReplicas()));
+  }
+
+  /** The same for {@link #stopScripts}. */
+  void rehearseScripts() {
+    if (!scriptUsers().isEmpty()) {
+      call(List.of("ACL", "SETUSER", AclRules.DEFAULT_USER));
+      call(List.of("ACL", "DELUSER", ScriptStop.HOLDER));
+    }
+  }
+
+  void stopCommands() {
+    WriteStop stopped = guard().stopped();
+    call(set(REPLICAS, stopped.minReplicas()));
+    call(set(LAG, stopped.maxLagSeconds()));
+  }
+
+  void stopScripts() {
+    ScriptStop.toStop(scriptUsers()).forEach(this::call);
+  }
+
+  boolean isStopped() {
+    return guard().isStopped() && ScriptStop.toStop(scriptUsers()).isEmpty();
+  }
+
+  /** Leaves a server alone that was not stopped. */
+  void resumeCommands(boolean mayRewrite) {
+    WriteStop found = guard();
+    WriteStop resumed = found.resumed();
+    if (resumed.equals(found)) {
+      return;
+    }
+    List<List<String>> requests =
+        List.of(set(LAG, resumed.maxLagSeconds()), set(REPLICAS, resumed.minReplicas()));
+    // A risky file gets the stop only after the promotion.
+    boolean saves = mayRewrite && rewriteRisk().isEmpty();
+    // After an interruption between the change and the save, only the file would have the stop.
+    if (saves && succeeds(List.of("MULTI"))) {
+      requests.forEach(this::succeeds);
+      succeeds(REWRITE);
+      if (succeeds(List.of("EXEC")) && guard().equals(resumed)) {
+        return;
+      }
+    }
+    requests.forEach(this::call);
+    if (saves) {
+      succeeds(REWRITE);
+    }
+  }
+
+  void resumeScripts(boolean mayRewrite) {
+    List<List<String>> requests = ScriptStop.toResume(scriptUsers());
+    requests.forEach(this::call);
+    if (mayRewrite && !requests.isEmpty()) {
+      save();
+    }
+  }
+
+  /** Returns whether a restart keeps what was changed. */
+  boolean save() {
+    return succeeds(REWRITE)
+        && (!needsScriptStop() || setting("aclfile").isEmpty() || succeeds(List.of("ACL", "SAVE")));
+  }
+
+  /**
+   * The directive that a rewrite would copy to the main file. If it comes from an included file,
+   * which no client can tell, Redis 7 then finds it twice and does not start.
+   */
+  Optional<String> rewriteRisk() {
+    NodeFacts facts = node.facts();
+    if (facts.server().lacksConfigFile()
+        || needsScriptStop()
+        || ScriptStop.isImpossibleOn(facts)
+        || wasRewritten()) {
+      return Optional.empty();
+    }
+    if (setting("aclfile").isEmpty() && mayHaveUserLines()) {
+      return Optional.of("user");
+    }
+    return FollowChecks.BUILT_IN.containsAll(facts.server().modules())
+        ? Optional.empty()
+        : Optional.of("loadmodule");
+  }
+
+  private boolean wasRewritten() {
+    return RespClient.info(call(List.of("INFO", "commandstats")))
+        .getOrDefault("cmdstat_config|rewrite", "")
+        .matches("calls=[1-9].*failed_calls=0\\b.*");
+  }
+
+  private boolean mayHaveUserLines() {
+    if (!succeeds(List.of("ACL", "LIST"))) {
+      return true;
+    }
+    Map<String, AclRules> users = users();
+    AclRules standard = users.getOrDefault(AclRules.DEFAULT_USER, AclRules.NONE);
+    String password = setting("requirepass");
+    return users.size() > 1
+        || !standard
+            .hashes()
+            .equals(password.isEmpty() ? Set.of() : Set.of(AclRules.hash(password)))
+        || !standard.hasCommandsOf(AclRules.of(List.of("+@all")));
+  }
+
+  boolean needsScriptStop() {
+    return ScriptStop.appliesTo(node.facts());
+  }
+
+  private Map<String, AclRules> scriptUsers() {
+    return needsScriptStop() ? users() : Map.of();
+  }
+
+  private Map<String, AclRules> users() {
+    try {
+      return AclRules.parse(node.texts("ACL", "LIST"));
+    } catch (IOException e) {
+      throw failure("ACL LIST", e);
+    }
+  }
+
+  private String setting(String name) {
+    return RespClient.toMap(call(List.of("CONFIG", "GET", name))).getOrDefault(name, "");
+  }
+
+  private static List<String> set(String name, int value) {
+    return List.of("CONFIG", "SET", name, Integer.toString(value));
+  }
+
+  private boolean succeeds(List<String> request) {
+    try {
+      node.call(request);
+      return true;
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  private RespValue call(List<String> request) {
+    try {
+      return node.call(request);
+    } catch (IOException e) {
+      throw failure(request.get(0) + " " + request.get(1), e);
+    }
+  }
+
+  private CommandFailedException failure(String command, IOException e) {
+    return new CommandFailedException(
+        "%s failed on the source's server %s (%s). To stop its writes, the login of --source-profile needs that command there"
+            .formatted(command, node.address(), Connection.reason(e).strip()));
+  }
+}
