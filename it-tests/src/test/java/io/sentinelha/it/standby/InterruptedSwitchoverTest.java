@@ -110,8 +110,8 @@ final class InterruptedSwitchoverTest {
     Site siteB = resources.add(Site.supervised(directory.resolve("b")));
     SiteGroup source = resources.add(new SiteGroup(siteA, "orders")).start(Product.REDIS_SERVER, 2);
     SiteGroup group = resources.add(new SiteGroup(siteB, "orders")).start(Product.REDIS_SERVER, 2);
-    SiteRelay toSource = resources.add(new SiteRelay(source, 0));
-    SiteRelay toGroup = resources.add(new SiteRelay(group, 0));
+    SiteRelay toSource = resources.add(source.relay(0));
+    SiteRelay toGroup = resources.add(group.relay(0));
     relays.addAll(List.of(toSource, toGroup));
     group.startProxy(source.asSource(toSource.supervisorPorts()));
     source.awaitHealthy();

@@ -271,6 +271,11 @@ final class SiteGroup implements AutoCloseable {
             "source-sentinel-pass " + PASSWORD);
   }
 
+  SiteRelay relay(int delayMillis) throws IOException {
+    return new SiteRelay(
+        site.supervisorPorts(), nodes.stream().map(ServerProcess::port).toList(), delayMillis);
+  }
+
   Optional<ServerProcess> proxy() {
     return proxy;
   }

@@ -3,7 +3,6 @@ package io.sentinelha.it.standby;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.sentinelha.group.Ports;
-import io.sentinelha.group.ServerProcess;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -14,6 +13,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutorService;
@@ -26,7 +26,7 @@ import java.util.function.Predicate;
  * The way to a group from another site. It delays both directions, and replaces the ports in the
  * supervisors' replies with its own, so that a client stays on this way.
  */
-final class SiteRelay implements AutoCloseable {
+public final class SiteRelay implements AutoCloseable {
 
   private static final int CHUNK_BYTES = 64 << 10;
   private static final int CHUNKS_IN_FLIGHT = 256;
@@ -46,18 +46,37 @@ final class SiteRelay implements AutoCloseable {
   private final List<ServerSocket> listeners = new ArrayList<>();
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final long delayNanos;
+  private boolean isSilent;
 
-  SiteRelay(SiteGroup group, int delayMillis) throws IOException {
+  public SiteRelay(List<Integer> supervisors, List<Integer> nodes, int delayMillis)
+      throws IOException {
     delayNanos = TimeUnit.MILLISECONDS.toNanos(delayMillis);
-    supervisors = group.site.supervisorPorts();
+    this.supervisors = supervisors;
     List<Integer> targets = new ArrayList<>(supervisors);
-    group.nodes.stream().map(ServerProcess::port).forEach(targets::add);
+    targets.addAll(nodes);
     targets.forEach(target -> ports.put(target, Ports.free(1).get(0)));
     for (Map.Entry<Integer, Integer> pair : ports.entrySet()) {
       ServerSocket listener =
           new ServerSocket(pair.getValue(), 50, InetAddress.getLoopbackAddress());
       listeners.add(listener);
       spawn(() -> accept(listener, pair.getKey()), listener);
+    }
+  }
+
+  /** The relay's port that leads to this one. */
+  public int portFor(int target) {
+    return Objects.requireNonNull(ports.get(target));
+  }
+
+  /** A silent relay keeps its connections open, and delivers their data afterwards. */
+  public synchronized void setSilent(boolean isSilent) {
+    this.isSilent = isSilent;
+    notifyAll();
+  }
+
+  private synchronized void awaitEndOfSilence() throws InterruptedException {
+    while (isSilent) {
+      wait();
     }
   }
 
@@ -99,6 +118,7 @@ final class SiteRelay implements AutoCloseable {
         () -> {
           for (Chunk chunk = queue.take(); chunk.bytes.length > 0; chunk = queue.take()) {
             TimeUnit.NANOSECONDS.sleep(chunk.dueNanos - System.nanoTime());
+            awaitEndOfSilence();
             to.getOutputStream().write(chunk.bytes);
           }
         },

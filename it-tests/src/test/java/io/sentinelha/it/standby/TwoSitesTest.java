@@ -52,7 +52,7 @@ final class TwoSitesTest {
   }
 
   private void link(SiteGroup group, SiteGroup source) throws IOException {
-    SiteRelay relay = resources.add(new SiteRelay(source, DELAY_MILLIS));
+    SiteRelay relay = resources.add(source.relay(DELAY_MILLIS));
     group.startProxy(source.asSource(relay.supervisorPorts()));
   }
 

@@ -1,5 +1,6 @@
 package io.sentinelha.it.checker.commands;
 
+import io.sentinelha.it.checker.RuleViolation;
 import io.sentinelha.it.checker.commands.CommandSchedule.AccidentKind;
 import io.sentinelha.it.checker.commands.CommandVerdict.Attempt;
 import io.sentinelha.it.checker.commands.CommandVerdict.MasterLoad;

@@ -1,6 +1,7 @@
 package io.sentinelha.it.checker.commands;
 
 import io.sentinelha.it.checker.Polling;
+import io.sentinelha.it.checker.RuleViolation;
 import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;

@@ -1,6 +1,7 @@
 package io.sentinelha.it.checker.commands;
 
 import io.sentinelha.it.CheckedCommand;
+import io.sentinelha.it.checker.RuleViolation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

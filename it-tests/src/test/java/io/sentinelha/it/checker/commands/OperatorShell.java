@@ -1,6 +1,7 @@
 package io.sentinelha.it.checker.commands;
 
 import io.sentinelha.group.ServerProcess;
+import io.sentinelha.it.checker.RuleViolation;
 import io.sentinelha.it.checker.commands.GroupConfigs.InitFiles;
 import java.io.File;
 import java.io.IOException;
@@ -15,18 +16,18 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Runs the launcher as an operator would: in a process of its own, with a profile. */
-final class OperatorShell implements AutoCloseable {
+public final class OperatorShell implements AutoCloseable {
 
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
-  record CommandResult(int status, String output) {}
+  public record CommandResult(int status, String output) {}
 
   final Path launcher;
   private final Path directory;
   private final Consumer<String> log;
   private Optional<ServerProcess> current = Optional.empty();
 
-  OperatorShell(Path launcher, Path directory, Consumer<String> log) {
+  public OperatorShell(Path launcher, Path directory, Consumer<String> log) {
     this.launcher = launcher;
     this.directory = directory;
     this.log = log;
@@ -53,7 +54,7 @@ final class OperatorShell implements AutoCloseable {
         Files.readString(machine.resolve("sentinel.conf")));
   }
 
-  CommandResult run(List<String> arguments) throws IOException, InterruptedException {
+  public CommandResult run(List<String> arguments) throws IOException, InterruptedException {
     start(List.of(), arguments, Map.of());
     return finish();
   }

@@ -2,6 +2,7 @@ package io.sentinelha.it.checker.commands;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.sentinelha.it.checker.RuleViolation;
 import io.sentinelha.it.checker.commands.GroupShape.LoginStyle;
 import io.sentinelha.it.checker.commands.SettingCommands.PrintedRemedy;
 import java.io.IOException;

@@ -1,6 +1,7 @@
 package io.sentinelha.it.checker.commands;
 
 import io.sentinelha.group.Ports;
+import io.sentinelha.it.checker.RuleViolation;
 import io.sentinelha.it.checker.commands.GroupFacts.FactKind;
 import io.sentinelha.it.checker.commands.OperatorShell.CommandResult;
 import io.sentinelha.it.checker.commands.ScheduleStep.StandbyTrip;
