@@ -126,6 +126,7 @@ final class MasterService {
         requireNonNull(watchers.remove(gone)).close();
         supervisors.onLost(gone);
         router.onSupervisorLost(gone);
+        link.ifPresent(open -> open.onSupervisorLost(gone));
       }
     }
     wanted.forEach(
@@ -148,6 +149,7 @@ final class MasterService {
 
   void onSupervisorLost(HostPort address) {
     supervisors.onLost(address);
+    link.ifPresent(open -> open.onSupervisorLost(address));
     update(unused -> router.onSupervisorLost(address));
   }
 
@@ -159,6 +161,8 @@ final class MasterService {
     long now = resources.nowMillis();
     router.tick(now);
     change.accept(router);
+    link.ifPresent(StandbyLink::onReports);
+    router.setWrongSource(link.filter(StandbyLink::hasWrongSource).isPresent());
     refusesClients = router.refusesClients();
     link.ifPresent(open -> open.head = router.head());
     if (holdMillis != router.holdMillis()) {

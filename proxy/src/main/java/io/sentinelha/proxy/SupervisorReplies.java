@@ -5,8 +5,10 @@ import static io.sentinelha.resp.client.RespClient.text;
 
 import io.sentinelha.proxy.routing.HostPort;
 import io.sentinelha.proxy.routing.SupervisorReport;
+import io.sentinelha.quorum.standby.LinkBriefing;
 import io.sentinelha.quorum.standby.RoleReport;
 import io.sentinelha.resp.RespValue;
+import io.sentinelha.resp.client.RespClient;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +50,14 @@ final class SupervisorReplies {
     Map<HostPort, String> zones = new HashMap<>();
     addresses(replicas).forEach(replica -> zones.put(replica, ""));
     return new SupervisorReport(pair(address), number(master, "config-epoch"), 0, 0, zones);
+  }
+
+  /** From the reply to SENTINEL PROXY REPORT. */
+  static LinkBriefing briefing(RespValue reply) {
+    return find(reply, "link")
+        .map(RespClient::toMap)
+        .map(LinkBriefing::of)
+        .orElse(LinkBriefing.NONE);
   }
 
   /** From the reply to SENTINEL MASTER; empty if the supervisor has refused it. */

@@ -163,6 +163,7 @@ final class SupervisorWatcher implements AdminConnection.Listener {
       // An unknown subcommand stays unknown; any other refusal is tried again.
       registers = !text(reply).matches("(?is)ERR unknown .*");
     } else {
+      service.link.ifPresent(link -> link.onBriefing(address, SupervisorReplies.briefing(reply)));
       deliver(() -> SupervisorReplies.report(reply).agedBy(resources.nowMillis() - askedAt));
     }
   }
@@ -207,8 +208,7 @@ final class SupervisorWatcher implements AdminConnection.Listener {
 
   private void reportLink(StandbyLink link) {
     List<String> report = new ArrayList<>(List.of("SENTINEL", "PROXY", "LINK", name, resources.id));
-    link.status()
-        .fields()
+    link.report()
         .forEach((field, value) -> report.addAll(List.of(field, value.replaceAll("[^ -~]", "?"))));
     call(report, reply -> {});
   }

@@ -11,7 +11,6 @@ import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.sentinelha.proxy.net.Channels;
 import io.sentinelha.quorum.standby.LinkStatus.State;
-import io.sentinelha.quorum.standby.SyncVerdict;
 import io.sentinelha.quorum.view.Position;
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.ProtocolException;
@@ -31,6 +30,8 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("FutureReturnValueIgnored") // Every failure closes the channel.
 public final class LinkSession extends ByteToMessageDecoder {
 
+  static final String FULL_SYNC_ORDERED = "the link prepares the full sync that was ordered";
+
   private static final int MAX_REQUEST_BYTES = 16 << 10;
   private static final int MAX_HANDSHAKE_REQUESTS = 16;
   private static final long HANDSHAKE_SECONDS = 20;
@@ -42,6 +43,23 @@ public final class LinkSession extends ByteToMessageDecoder {
   volatile String history = "";
 
   volatile long receivedAt;
+
+  /** Empty unless the server has begun a full sync. */
+  volatile Optional<Position> snapshot = Optional.empty();
+
+  /** See {@link YieldRule.Progress}. */
+  volatile boolean holdsSnapshot;
+
+  volatile boolean hasPortZero;
+
+  /** The server has refused the sync, and not only for the moment. */
+  volatile boolean wasRefused;
+
+  /** The server has ended the connection. */
+  volatile boolean wasDropped;
+
+  /** Why the link has ended the session; empty if it has not. */
+  volatile String failure = "";
 
   private final StandbyLink link;
   private final Channel node;
@@ -78,6 +96,14 @@ public final class LinkSession extends ByteToMessageDecoder {
 
   boolean isRelaying() {
     return !history.isEmpty();
+  }
+
+  YieldRule.Progress progress() {
+    long offset = acknowledged;
+    return new YieldRule.Progress(
+        offset < 0 ? Optional.empty() : Optional.of(new Position(history, offset)),
+        holdsSnapshot,
+        hasPortZero);
   }
 
   @Override
@@ -158,14 +184,14 @@ public final class LinkSession extends ByteToMessageDecoder {
   }
 
   /** May be called on any thread. */
-  void connect(SyncVerdict.Allowed verdict) {
+  void connect(SyncPlan plan) {
     receivedAt = link.transport.nowMillis();
-    server = Optional.of(verdict.server().address());
+    server = Optional.of(plan.server());
     node.eventLoop()
         .execute(
             () -> {
               if (node.isActive()) {
-                feed = new SourceFeed(this, link, node, verdict);
+                feed = new SourceFeed(this, link, node, plan);
                 feed.open(capabilities, psync);
               }
             });
@@ -185,9 +211,17 @@ public final class LinkSession extends ByteToMessageDecoder {
     } else if (words.size() >= 3
         && words.get(1).equalsIgnoreCase("ack")
         && words.get(2).matches("\\d{1,18}")) {
+      if (acknowledged < 0) {
+        toControl(() -> link.onSynced(this));
+      }
       acknowledged = Long.parseLong(words.get(2));
       to.acknowledge();
     }
+  }
+
+  void onMissingDatabase(long number) {
+    toControl(() -> link.admission.onMissingDatabase(number));
+    fail(MissingDatabaseException.text(number));
   }
 
   /** Ends the session and reports why. May be called on any thread. */
@@ -198,6 +232,7 @@ public final class LinkSession extends ByteToMessageDecoder {
 
   /** Ends the session. May be called on any thread. */
   void refuse(String reason) {
+    failure = reason;
     server = Optional.empty();
     node.eventLoop()
         .execute(
@@ -245,6 +280,7 @@ public final class LinkSession extends ByteToMessageDecoder {
 
   private void onClosed() {
     link.sessions.remove(this);
+    toControl(() -> link.onEnded(this));
     if (feed != null) {
       feed.close();
     }

@@ -5,15 +5,20 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import java.util.Arrays;
+import java.util.function.LongSupplier;
 
 /**
  * Reads what a source sends after its reply to PSYNC, and renames the channel of its hellos in
  * place. The standby's supervisors would otherwise take the source's for their peers. Only the last
  * byte of the name changes, so offsets stay equal and nothing needs to be held back.
+ *
+ * <p>It also stops at the SELECT of a database that the standby lacks. Redis would skip that
+ * command, and apply the following writes to the previous database.
  */
 final class ReplicationStream {
 
   private static final byte[] PUBLISH = "publish".getBytes(ISO_8859_1);
+  private static final byte[] SELECT = "select".getBytes(ISO_8859_1);
   private static final byte[] CHANNEL = "__sentinel__:hello".getBytes(ISO_8859_1);
   private static final int MARK_BYTES = 40;
   private static final int MAX_LINE = 64;
@@ -32,6 +37,7 @@ final class ReplicationStream {
 
   private final StringBuilder line = new StringBuilder();
   private final byte[] tail = new byte[MARK_BYTES];
+  private final LongSupplier databases;
   private byte[] mark = new byte[0];
   private Part part;
 
@@ -44,14 +50,27 @@ final class ReplicationStream {
   /** Whether the command so far can be a PUBLISH on the hello channel. */
   private boolean mayBeHello;
 
-  ReplicationStream(boolean beginsWithSnapshot) {
+  private boolean mayBeSelect;
+  private long database;
+
+  /**
+   * @param databases how many the standby has
+   */
+  ReplicationStream(boolean beginsWithSnapshot, LongSupplier databases) {
+    this.databases = databases;
     part = beginsWithSnapshot ? Part.SNAPSHOT_HEADER : Part.COMMAND_HEADER;
+  }
+
+  /** Whether the source writes a snapshot straight to this connection, and not from a file. */
+  boolean isInDisklessSnapshot() {
+    return part == Part.MARKED_SNAPSHOT;
   }
 
   /**
    * Processes the next bytes, without moving the buffer's indexes.
    *
    * @throws IllegalArgumentException if they are not a replication stream
+   * @throws MissingDatabaseException before the end of such a SELECT
    */
   void process(ByteBuf data) {
     int at = data.readerIndex();
@@ -60,7 +79,7 @@ final class ReplicationStream {
           switch (part) {
             case SNAPSHOT -> skip(data, at);
             case MARKED_SNAPSHOT -> seekMark(data, at);
-            case ARGUMENT -> mayBeHello && bytesLeft > 2 ? compare(data, at) : skip(data, at);
+            case ARGUMENT -> readArgument(data, at);
             default -> readLine(data, at);
           };
     }
@@ -86,12 +105,15 @@ final class ReplicationStream {
     if (part == Part.ARGUMENT_HEADER) {
       long length = number('$');
       mayBeHello &= argument < 2 && length == expected().length;
+      mayBeSelect &= argument == 1 || length == SELECT.length;
       bytesLeft = length + 2;
       part = Part.ARGUMENT;
     } else if (part == Part.COMMAND_HEADER && !line.isEmpty()) {
       arguments = number('*');
       argument = 0;
       mayBeHello = arguments == 3;
+      mayBeSelect = arguments == 2;
+      database = 0;
       part = arguments > 0 ? Part.ARGUMENT_HEADER : part;
     } else if (line.indexOf("$EOF:") == 0) {
       mark = line.substring("$EOF:".length()).getBytes(ISO_8859_1);
@@ -118,6 +140,26 @@ final class ReplicationStream {
       }
     }
     return true;
+  }
+
+  private int readArgument(ByteBuf data, int at) {
+    if (bytesLeft <= 2 || !(mayBeHello || mayBeSelect)) {
+      return skip(data, at);
+    }
+    return mayBeHello ? compare(data, at) : readSelect(data, at);
+  }
+
+  private int readSelect(ByteBuf data, int at) {
+    byte found = data.getByte(at);
+    if (argument == 0) {
+      mayBeSelect = SELECT[SELECT.length + 2 - (int) bytesLeft] == (byte) (found | 0x20);
+    } else {
+      database = 10 * database + found - '0';
+    }
+    if (--bytesLeft == 2 && argument == 1 && database >= databases.getAsLong()) {
+      throw new MissingDatabaseException(database);
+    }
+    return at + 1;
   }
 
   private byte[] expected() {

@@ -16,11 +16,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * A connection for questions to one server or Sentinel of the source, on the control thread. After
  * a failure it gives no answers until it has logged in again, so that a dead peer delays no survey.
+ *
+ * <p>An open connection outlives its password and its certificates, so a second one tests the login
+ * regularly.
  */
 final class SourceConnection implements AdminConnection.Listener {
 
   private static final long TIMEOUT_MILLIS = 3_000;
   private static final long RETRY_MILLIS = 500;
+  private static final long LOGIN_TEST_MILLIS = 10_000;
 
   private final Transport transport;
   private final SourceSection section;
@@ -35,6 +39,11 @@ final class SourceConnection implements AdminConnection.Listener {
   private boolean isReady;
   private long retryAt;
   private String problem = "";
+  private boolean isLoginRefused;
+  private @Nullable SourceConnection loginTest;
+  private long loginTestAt;
+  private List<String> testedLogin = List.of();
+  private Optional<String> failedTest = Optional.empty();
 
   SourceConnection(
       Transport transport, SourceSection section, HostPort address, Supplier<List<String>> login) {
@@ -53,13 +62,22 @@ final class SourceConnection implements AdminConnection.Listener {
     return address + ": " + problem;
   }
 
+  /** Why a new connection fails although the peer is running. */
+  Optional<String> loginFailure() {
+    return isLoginRefused ? Optional.of(problem()) : failedTest;
+  }
+
   /** The reply; empty if there is no connection, or the reply is an error. */
   CompletableFuture<Optional<RespValue>> ask(String... command) {
+    open();
+    return firstAttempt.thenCompose(any -> send(List.of(command)));
+  }
+
+  private void open() {
     if (connection == null && transport.nowMillis() >= retryAt) {
       connection = new AdminConnection(transport, transport.controlLoop(), this, section.tls());
       connection.open(address);
     }
-    return firstAttempt.thenCompose(any -> send(List.of(command)));
   }
 
   private CompletableFuture<Optional<RespValue>> send(List<String> command) {
@@ -86,6 +104,33 @@ final class SourceConnection implements AdminConnection.Listener {
     if (connection != null) {
       connection.checkTimeout(TIMEOUT_MILLIS);
     }
+    if (isReady) {
+      testLogin();
+    }
+  }
+
+  private void testLogin() {
+    if (loginTest == null) {
+      if (transport.nowMillis() >= loginTestAt || !login.get().equals(testedLogin)) {
+        testedLogin = login.get();
+        loginTest = new SourceConnection(transport, section, address, login);
+        loginTest.open();
+      }
+    } else if (loginTest.firstAttempt.isDone()) {
+      endLoginTest(
+          loginTest.firstAttempt.join() ? Optional.empty() : Optional.of(loginTest.problem()));
+    } else {
+      loginTest.tick();
+    }
+  }
+
+  private void endLoginTest(Optional<String> failure) {
+    if (loginTest != null) {
+      loginTest.close();
+      loginTest = null;
+    }
+    failedTest = failure;
+    loginTestAt = transport.nowMillis() + LOGIN_TEST_MILLIS;
   }
 
   @Override
@@ -99,7 +144,11 @@ final class SourceConnection implements AdminConnection.Listener {
             if (reply instanceof RespValue.ErrorReply error
                 && (!auth.isEmpty() || error.code().equals("NOAUTH"))) {
               opened.fail("it refuses the login with " + error.code());
+              isLoginRefused = true;
             } else {
+              isLoginRefused = false;
+              testedLogin = auth;
+              endLoginTest(Optional.empty());
               isReady = true;
               firstAttempt.complete(true);
             }
@@ -112,6 +161,8 @@ final class SourceConnection implements AdminConnection.Listener {
     problem = reason;
     connection = null;
     isReady = false;
+    isLoginRefused = false;
+    endLoginTest(Optional.empty());
     retryAt = transport.nowMillis() + RETRY_MILLIS;
     List<CompletableFuture<Optional<RespValue>>> unanswered = List.copyOf(pending);
     pending.clear();
@@ -120,6 +171,7 @@ final class SourceConnection implements AdminConnection.Listener {
   }
 
   void close() {
+    endLoginTest(Optional.empty());
     if (connection != null) {
       connection.close();
     }

@@ -11,14 +11,17 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.sentinelha.proxy.net.Channels;
 import io.sentinelha.proxy.routing.HostPort;
+import io.sentinelha.quorum.standby.ReplicationState;
 import io.sentinelha.quorum.standby.SyncVerdict;
 import io.sentinelha.quorum.view.Position;
 import io.sentinelha.resp.RequestEncoder;
 import io.sentinelha.resp.net.TcpListeners;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 final class SourceFeed extends ChannelInboundHandlerAdapter {
 
   private static final int MAX_LINE = 500;
+  private static final int MAX_INFO = 64 << 10;
 
   private static final List<String> INFO = List.of("INFO", "replication");
 
@@ -41,21 +45,27 @@ final class SourceFeed extends ChannelInboundHandlerAdapter {
   private final LinkSession session;
   private final StandbyLink link;
   private final Channel node;
+  private final SyncPlan plan;
   private final SyncVerdict.Allowed verdict;
   private final Deque<List<String>> handshake = new ArrayDeque<>();
   private final StringBuilder line = new StringBuilder();
   private @Nullable Channel channel;
   private @Nullable ReplicationStream stream;
   private boolean isClosed;
+  private boolean awaitsAdvance;
+
+  /** The checked master has had no replica, and takes a new replication ID for its first one. */
+  private boolean renewsId;
 
   /** The bytes of the reply to INFO that are still to come. */
   private int unread;
 
-  SourceFeed(LinkSession session, StandbyLink link, Channel node, SyncVerdict.Allowed verdict) {
+  SourceFeed(LinkSession session, StandbyLink link, Channel node, SyncPlan plan) {
     this.session = session;
     this.link = link;
     this.node = node;
-    this.verdict = verdict;
+    this.plan = plan;
+    this.verdict = plan.verdict();
   }
 
   void open(List<List<String>> capabilities, List<String> psync) {
@@ -65,7 +75,13 @@ final class SourceFeed extends ChannelInboundHandlerAdapter {
     handshake.add(NO_PORT);
     handshake.addAll(capabilities);
     handshake.add(INFO);
-    handshake.add(psync);
+    ReplicationState server = verdict.server().state();
+    handshake.add(
+        switch (plan.kind()) {
+          case ANY, PARTIAL -> psync;
+          case FULL -> List.of("PSYNC", "?", "-1");
+          case ADVANCE -> List.of("PSYNC", server.id(), Long.toString(server.offset() + 1));
+        });
     link.transport.resolve(
         HostPort.parse(verdict.server().address()), node.eventLoop(), this::connect);
   }
@@ -102,9 +118,13 @@ final class SourceFeed extends ChannelInboundHandlerAdapter {
       }
       if (stream != null && !isClosed) {
         stream.process(data);
+        session.holdsSnapshot = stream.isInDisklessSnapshot();
         node.write(data.retain(), node.voidPromise());
         setReading(node.isWritable());
       }
+    } catch (MissingDatabaseException e) {
+      close();
+      session.onMissingDatabase(e.number);
     } finally {
       data.release();
     }
@@ -116,7 +136,10 @@ final class SourceFeed extends ChannelInboundHandlerAdapter {
   }
 
   private void readReply(char next) {
-    if (unread > 0) {
+    if (awaitsAdvance) {
+      close();
+      session.fail(LinkSession.FULL_SYNC_ORDERED);
+    } else if (unread > 0) {
       readInfo(next);
     } else if (next != '\n') {
       if (next != '\r' && line.length() < MAX_LINE) {
@@ -132,13 +155,17 @@ final class SourceFeed extends ChannelInboundHandlerAdapter {
   }
 
   private void readInfo(char next) {
-    if (line.length() < MAX_LINE) {
-      line.append(next); // The role comes first.
+    if (line.length() < MAX_INFO) {
+      line.append(next);
     }
     if (--unread > 0) {
       return;
     }
     boolean isMaster = line.indexOf("role:master") >= 0;
+    renewsId =
+        isMaster
+            && line.indexOf("repl_backlog_active:0") >= 0
+            && line.indexOf("master_replid:" + verdict.least().history()) >= 0;
     line.setLength(0);
     if (verdict.admitsRole(isMaster)) {
       send(handshake.element());
@@ -157,8 +184,10 @@ final class SourceFeed extends ChannelInboundHandlerAdapter {
       return;
     }
     if (reply.startsWith("-") && request.equals(NO_PORT)) {
+      session.hasPortZero = true;
       handshake.addFirst(List.of("REPLCONF", "listening-port", "0"));
     } else if (reply.startsWith("-") && !request.get(1).equalsIgnoreCase("version")) {
+      session.wasRefused = true;
       fail(
           "it answers "
               + request.get(0)
@@ -173,16 +202,34 @@ final class SourceFeed extends ChannelInboundHandlerAdapter {
   private void onPsyncReply(String reply) {
     String[] words = reply.split(" ", -1);
     boolean isFull = reply.matches("\\+FULLRESYNC \\w+ \\d{1,18}");
-    if (!isFull && !words[0].equals("+CONTINUE")) {
+    if (isFull) {
+      onSnapshot(reply, new Position(words[1], Long.parseLong(words[2])));
+    } else if (!words[0].equals("+CONTINUE")) {
+      session.wasRefused = !reply.matches("-(NOMASTERLINK|MASTERDOWN|LOADING|BUSY) .*");
       fail("it answers PSYNC with " + reply.substring(1));
-    } else if (isFull
-        && !verdict.admitsSnapshot(new Position(words[1], Long.parseLong(words[2])))) {
-      fail("its data has changed since the link checked it");
+    } else if (plan.kind() == SyncPlan.Kind.ADVANCE) {
+      awaitsAdvance = true;
     } else {
-      toNode(reply + "\r\n");
-      stream = new ReplicationStream(isFull);
-      session.onRelaying(words.length > 1 ? words[1] : verdict.least().history(), isFull);
+      relay(reply, words.length > 1 ? words[1] : verdict.least().history(), false);
     }
+  }
+
+  private void onSnapshot(String reply, Position snapshot) {
+    session.snapshot = Optional.of(snapshot);
+    String checkedId = renewsId ? verdict.least().history() : snapshot.history();
+    if (!verdict.admitsSnapshot(new Position(checkedId, snapshot.offset()))) {
+      fail("its data has changed since the link checked it");
+    } else if (plan.kind() == SyncPlan.Kind.PARTIAL) {
+      fail("its backlog no longer suffices, and its snapshot would be no true copy");
+    } else {
+      relay(reply, snapshot.history(), true);
+    }
+  }
+
+  private void relay(String reply, String replicationId, boolean isFull) {
+    toNode(reply + "\r\n");
+    stream = new ReplicationStream(isFull, link.admission::databases);
+    session.onRelaying(replicationId, isFull);
   }
 
   private void toNode(String text) {
@@ -216,6 +263,7 @@ final class SourceFeed extends ChannelInboundHandlerAdapter {
   @Override
   public void channelInactive(ChannelHandlerContext ctx) {
     if (stream != null && !isClosed) {
+      session.wasDropped = true;
       // The source's last writes may still be queued here.
       node.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
     } else {
@@ -225,6 +273,7 @@ final class SourceFeed extends ChannelInboundHandlerAdapter {
 
   @Override
   public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+    session.wasDropped = !isClosed && cause instanceof IOException;
     fail(TcpListeners.reason(cause));
   }
 

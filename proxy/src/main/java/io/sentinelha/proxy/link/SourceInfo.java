@@ -3,23 +3,88 @@ package io.sentinelha.proxy.link;
 import io.sentinelha.proxy.routing.HostPort;
 import io.sentinelha.quorum.standby.ReplicationState;
 import io.sentinelha.quorum.standby.SourceServer;
+import io.sentinelha.quorum.view.Position;
 import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** The INFO reply of a server of the source. */
-record SourceInfo(HostPort address, String text, Map<String, String> fields) {
+/** The INFO reply of a server of the source, with its {@link SourceSettings}. */
+record SourceInfo(
+    HostPort address, String text, Map<String, String> fields, Map<String, String> settings) {
 
   private static final Pattern REPLICA =
       Pattern.compile("(?m)^slave\\d+:ip=([^,]+),port=([1-9]\\d{0,4}),");
+  private static final Pattern RECEIVER =
+      Pattern.compile("(?m)^slave\\d+:ip=[^,]+,port=\\d+,state=(?!online)");
+  private static final Pattern REPLICA_LIMIT =
+      Pattern.compile("(?:slave|replica) (\\d+ \\d+ \\d+)");
   private static final Pattern KEYS = Pattern.compile("(?m)^db\\d+:keys=(\\d{1,18})");
   private static final Pattern MODULE = Pattern.compile("(?m)^module:name=([^,\\s]+)");
 
   static SourceInfo of(HostPort address, RespValue reply) {
-    return new SourceInfo(address, RespClient.text(reply), RespClient.info(reply));
+    return new SourceInfo(address, RespClient.text(reply), RespClient.info(reply), Map.of());
+  }
+
+  SourceInfo with(Map<String, String> values) {
+    return new SourceInfo(address, text, fields, Map.copyOf(values));
+  }
+
+  String name() {
+    return address.toString();
+  }
+
+  String setting(String name) {
+    return settings.getOrDefault(name, "");
+  }
+
+  /** 0 if unknown. */
+  long databases() {
+    String count = setting(SourceSettings.DATABASES);
+    return count.matches("\\d{1,18}") ? Long.parseLong(count) : 0;
+  }
+
+  /** The three numbers of its client-output-buffer-limit for replicas. */
+  String replicaBufferLimit() {
+    Matcher limit = REPLICA_LIMIT.matcher(setting(SourceSettings.BUFFER_LIMIT));
+    return limit.find() ? limit.group(1) : "unknown";
+  }
+
+  Position position() {
+    return new Position(field("master_replid"), Math.max(0, number("master_repl_offset")));
+  }
+
+  /** Whether it would continue from there without a snapshot, once it has got that far itself. */
+  boolean hasBacklogFrom(Position node) {
+    boolean isInHistory =
+        node.history().equals(field("master_replid"))
+            || (node.history().equals(field("master_replid2"))
+                && node.offset() < number("second_repl_offset"));
+    return isInHistory
+        && number("repl_backlog_active") == 1
+        && number("repl_backlog_first_byte_offset") <= node.offset() + 1;
+  }
+
+  boolean isShuttingDown() {
+    return fields.containsKey("shutdown_in_milliseconds");
+  }
+
+  boolean isSaving() {
+    return number("rdb_bgsave_in_progress") == 1;
+  }
+
+  /** The replicas and backups that await or receive a snapshot; no link with port -1 is one. */
+  long snapshotReceivers() {
+    return RECEIVER.matcher(text).results().count();
+  }
+
+  /** Redis only counts such a command. A bundled server reports it until its next full sync. */
+  boolean hasSkippedCommand() {
+    boolean isBundled = field("atomicvar_api").equals("java");
+    return number(isBundled ? "replica_incomplete" : "unexpected_error_replies") > 0;
   }
 
   String field(String name) {

@@ -11,7 +11,6 @@ import io.sentinelha.quorum.standby.WriteStop;
 import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
 import io.sentinelha.resp.lines.ConfigTokens;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -28,7 +27,8 @@ import java.util.stream.Stream;
 final class SourceWatcher {
 
   /** The nodes that one Sentinel names. */
-  private record Named(long epoch, HostPort master, List<HostPort> replicas) {}
+  private record Named(
+      long epoch, HostPort master, List<HostPort> replicas, Map<String, String> fields) {}
 
   private record Master(SourceInfo info, boolean isStopped) {}
 
@@ -36,6 +36,9 @@ final class SourceWatcher {
   private final SourceSection section;
   private final Map<HostPort, SourceConnection> sentinels = new LinkedHashMap<>();
   private final Map<HostPort, SourceConnection> servers = new HashMap<>();
+  private final Map<HostPort, SourceSettings> settings = new HashMap<>();
+  private final ReplicaDoubts doubts = new ReplicaDoubts();
+  private List<Map<String, String>> published = List.of();
   private Optional<HostPort> master;
   private List<HostPort> replicas = List.of();
   private boolean hasSentinel;
@@ -56,9 +59,30 @@ final class SourceWatcher {
         .forEach(SourceConnection::tick);
   }
 
+  /** Why a new connection to a server or Sentinel fails although it runs; empty if none does. */
+  String loginFailure() {
+    return loginFailure(servers, "source-user, source-pass")
+        .or(() -> loginFailure(sentinels, "source-sentinel-user, source-sentinel-pass"))
+        .orElse("");
+  }
+
+  private static Optional<String> loginFailure(
+      Map<HostPort, SourceConnection> peers, String directives) {
+    return peers.values().stream()
+        .flatMap(peer -> peer.loginFailure().stream())
+        .findFirst()
+        .map(why -> why + ". Check " + directives + " and any certificates of the link");
+  }
+
+  /** Whether every server that answers does so only on a connection that is open already. */
+  boolean isLockedOut() {
+    return servers.values().stream().noneMatch(s -> s.isLoggedIn() && s.loginFailure().isEmpty());
+  }
+
   /** What is known before the first survey. */
   SourceSurvey unknown() {
-    return new SourceSurvey(master, List.of(), facts("it has not answered yet"), 0);
+    return new SourceSurvey(
+        master, List.of(), facts("it has not answered yet"), 0, List.of(), Map.of(), List.of());
   }
 
   /** One survey runs at a time. */
@@ -84,7 +108,8 @@ final class SourceWatcher {
   }
 
   private static Optional<Named> named(List<RespValue> replies) {
-    String epoch = RespClient.toMap(replies.get(0)).getOrDefault("config-epoch", "");
+    Map<String, String> fields = RespClient.toMap(replies.get(0));
+    String epoch = fields.getOrDefault("config-epoch", "");
     List<RespValue> pair = elements(replies.get(1));
     if (!epoch.matches("\\d{1,18}") || pair.size() != 2) {
       return Optional.empty();
@@ -95,7 +120,7 @@ final class SourceWatcher {
             .flatMap(r -> address(r.getOrDefault("ip", ""), r.getOrDefault("port", "")).stream())
             .toList();
     return address(text(pair.get(0)), text(pair.get(1)))
-        .map(master -> new Named(Long.parseLong(epoch), master, replicas));
+        .map(master -> new Named(Long.parseLong(epoch), master, replicas, fields));
   }
 
   private static Optional<HostPort> address(String host, String port) {
@@ -108,6 +133,11 @@ final class SourceWatcher {
 
   private CompletableFuture<Optional<Master>> askMaster(List<Named> answers) {
     hasSentinel = !answers.isEmpty();
+    published =
+        answers.stream()
+            .sorted(Comparator.comparingLong(Named::epoch).reversed())
+            .map(Named::fields)
+            .toList();
     answers.stream()
         .max(Comparator.comparingLong(Named::epoch))
         .ifPresent(
@@ -156,13 +186,24 @@ final class SourceWatcher {
     for (HostPort address : List.copyOf(servers.keySet())) {
       if (!replicas.contains(address) && !master.equals(Optional.of(address))) {
         Optional.ofNullable(servers.remove(address)).ifPresent(SourceConnection::close);
+        settings.remove(address);
       }
     }
     return replicas.stream().filter(at -> !master.equals(Optional.of(at))).toList();
   }
 
   private CompletableFuture<Optional<SourceInfo>> info(HostPort address) {
-    return server(address).ask("INFO").thenApply(r -> r.map(text -> SourceInfo.of(address, text)));
+    SourceConnection server = server(address);
+    SourceSettings known = settings.computeIfAbsent(address, at -> new SourceSettings());
+    return server
+        .ask("INFO")
+        .thenCompose(
+            reply ->
+                reply.isEmpty()
+                    ? CompletableFuture.completedFuture(Optional.empty())
+                    : known
+                        .addTo(SourceInfo.of(address, reply.get()), server, transport.nowMillis())
+                        .thenApply(Optional::of));
   }
 
   private SourceConnection server(HostPort address) {
@@ -171,15 +212,17 @@ final class SourceWatcher {
   }
 
   private SourceSurvey summarize(Optional<Master> found, List<SourceInfo> others, long began) {
-    List<SourceServer> all = new ArrayList<>();
-    found
-        .filter(m -> m.info.isMaster() && m.info.isReady())
-        .ifPresent(m -> all.add(m.info.asServer(m.isStopped)));
-    others.stream()
-        .filter(info -> !info.isMaster() && info.isReady())
-        .forEach(info -> all.add(info.asServer(false)));
-    return new SourceSurvey(
-        master, all, found.map(m -> facts(m, all)).orElseGet(() -> facts(whyUnknown())), began);
+    List<SourceInfo> infos =
+        Stream.concat(
+                found.map(Master::info).filter(SourceInfo::isMaster).stream(),
+                others.stream().filter(info -> !info.isMaster()))
+            .filter(SourceInfo::isReady)
+            .toList();
+    boolean isStopped = found.filter(Master::isStopped).isPresent();
+    List<SourceServer> all =
+        infos.stream().map(info -> info.asServer(isStopped && info.isMaster())).toList();
+    SourceFacts facts = found.map(m -> facts(m, all)).orElseGet(() -> facts(whyUnknown()));
+    return new SourceSurvey(master, all, facts, began, infos, doubts.of(infos), published);
   }
 
   private String whyUnknown() {

@@ -2,9 +2,13 @@ package io.sentinelha.proxy.link;
 
 import io.sentinelha.proxy.net.Transport;
 import io.sentinelha.proxy.routing.HostPort;
+import io.sentinelha.quorum.standby.GroupRole;
+import io.sentinelha.quorum.standby.LinkBriefing;
+import io.sentinelha.quorum.standby.LinkHealth;
 import io.sentinelha.quorum.standby.LinkPermit;
 import io.sentinelha.quorum.standby.LinkStatus;
 import io.sentinelha.quorum.standby.LinkStatus.State;
+import io.sentinelha.quorum.standby.SourceFacts;
 import io.sentinelha.quorum.standby.SourceServer;
 import io.sentinelha.quorum.standby.SyncRule;
 import io.sentinelha.quorum.standby.SyncVerdict;
@@ -13,10 +17,14 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -24,7 +32,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * One master's link, on the control thread: it surveys the source, admits and ends the {@link
- * LinkSession}s by the rules of {@link SyncRule}, and measures the lag.
+ * LinkSession}s by the rules of {@link SyncRule}, {@link SyncAdmission} and {@link YieldRule}, and
+ * measures the lag.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // A survey handles its own failure.
 public final class StandbyLink {
@@ -48,6 +57,7 @@ public final class StandbyLink {
 
   private record Refusal(State state, String reason, long at) {}
 
+  final SyncAdmission admission = new SyncAdmission();
   final Transport transport;
   final SourceSection source;
   final Set<LinkSession> sessions = ConcurrentHashMap.newKeySet();
@@ -58,6 +68,9 @@ public final class StandbyLink {
   private final String name;
   private final Supplier<Optional<LinkPermit>> permit;
   private final SourceWatcher watcher;
+  private final SourceMatch match = new SourceMatch();
+  private final Map<HostPort, LinkBriefing> briefings = new HashMap<>();
+  private final Map<LinkSession, SyncAttempt> attempts = new HashMap<>();
 
   /** The offsets of the source's master that the head has yet to acknowledge. */
   private final Deque<Sample> unacknowledged = new ArrayDeque<>();
@@ -69,6 +82,7 @@ public final class StandbyLink {
   private long completeAt = -1;
   private long surveyedAt = -IDLE_SURVEY_MILLIS;
   private boolean isSurveying;
+  private boolean hasSurveyed;
 
   public StandbyLink(
       Transport transport,
@@ -84,9 +98,39 @@ public final class StandbyLink {
     this.survey = watcher.unknown();
   }
 
-  /** Where the source's master is, as far as known. */
+  /** Where the source's master is; empty until the link could tell a wrong source. */
   public Optional<HostPort> sourceMaster() {
-    return survey.master();
+    return survey.master().filter(any -> hasSurveyed);
+  }
+
+  /** See {@link SourceMatch}. */
+  public boolean hasWrongSource() {
+    return match.isWrong();
+  }
+
+  public void onBriefing(HostPort supervisor, LinkBriefing briefing) {
+    briefings.put(supervisor, briefing);
+    admission.onBriefings(briefings.values());
+  }
+
+  public void onSupervisorLost(HostPort supervisor) {
+    briefings.remove(supervisor);
+  }
+
+  /** Applies the supervisors' latest reports. */
+  public void onReports() {
+    permit
+        .get()
+        .ifPresent(
+            consent -> {
+              admission.onRole(consent.role());
+              List<String> followed =
+                  briefings.values().stream()
+                      .map(LinkBriefing::followed)
+                      .filter(s -> !s.isEmpty())
+                      .toList();
+              match.update(consent, followed, survey);
+            });
   }
 
   public void tick(long now, boolean isStandby, long roleEpoch) {
@@ -102,6 +146,7 @@ public final class StandbyLink {
     }
     if (!isStandby) {
       completeAt = -1;
+      admission.onRole(GroupRole.NONE);
     }
   }
 
@@ -113,6 +158,9 @@ public final class StandbyLink {
       return;
     }
     survey = found.get();
+    hasSurveyed = true;
+    admission.onSurvey(survey, surveyedAt);
+    attempts.values().forEach(attempt -> attempt.review(survey, completeAt, surveyedAt));
     for (LinkSession session : sessions) {
       boolean isSilent = surveyedAt - session.receivedAt > SILENT_MILLIS;
       session
@@ -143,7 +191,7 @@ public final class StandbyLink {
   }
 
   private Optional<SourceServer> master() {
-    return survey.servers().stream().filter(SourceServer::isMaster).findFirst();
+    return survey.masterServer();
   }
 
   /** A former head may be connected too, until the supervisors repoint it. */
@@ -164,10 +212,20 @@ public final class StandbyLink {
       refuse(session, State.WAITING, CLOSED);
       return;
     }
-    SyncVerdict verdict =
-        new SyncRule(consent.get(), position, survey.servers(), survey.at() > askedAt).decide();
+    Function<List<SourceServer>, SyncVerdict> rule =
+        servers -> new SyncRule(consent.get(), position, servers, survey.at() > askedAt).decide();
+    // The rule sees all servers first, so that no wait hides a refusal that needs an operator.
+    SyncVerdict verdict = rule.apply(survey.servers());
+    if (verdict instanceof SyncVerdict.Allowed || verdict == SyncVerdict.Refused.BEHIND) {
+      ServerChoice.Offer offer = admission.offer(survey, position, transport.nowMillis());
+      if (!offer.obstacle().isEmpty()) {
+        refuse(session, State.WAITING, offer.obstacle());
+        return;
+      }
+      verdict = rule.apply(offer.servers());
+    }
     if (verdict instanceof SyncVerdict.Allowed allowed) {
-      session.connect(allowed);
+      begin(session, admission.plan(allowed, survey, position));
     } else if (verdict == SyncVerdict.Refused.OLD_SURVEY) {
       awaitingSurvey.add(() -> decide(session, position, askedAt));
     } else if (verdict instanceof SyncVerdict.Refused refused && refused.isDiverged()) {
@@ -176,6 +234,24 @@ public final class StandbyLink {
       String problem = survey.facts().problem();
       refuse(session, State.WAITING, problem.isEmpty() ? refused.text() : problem);
     }
+  }
+
+  private void begin(LinkSession session, SyncPlan plan) {
+    if (sessions.contains(session)) {
+      attempts.put(session, new SyncAttempt(session, plan, admission, transport.nowMillis()));
+      session.connect(plan);
+    }
+  }
+
+  /** The node has sent its first acknowledgement. */
+  void onSynced(LinkSession session) {
+    Optional.ofNullable(attempts.get(session))
+        .ifPresent(attempt -> attempt.onSynced(transport.nowMillis()));
+  }
+
+  void onEnded(LinkSession session) {
+    Optional.ofNullable(attempts.remove(session))
+        .ifPresent(attempt -> attempt.onEnded(survey, transport.nowMillis()));
   }
 
   private void refuse(LinkSession session, State state, String reason) {
@@ -197,11 +273,26 @@ public final class StandbyLink {
 
   void onRelaying(String server, boolean isFullSync) {
     refusal = Optional.empty();
+    admission.onAccepted(server);
     log.info(
         "The link of {} began a {} sync from {}", name, isFullSync ? "full" : "partial", server);
   }
 
-  public LinkStatus status() {
+  /** The names and values of SENTINEL PROXY LINK. */
+  public Map<String, String> report() {
+    LinkHealth health =
+        new LinkHealth(
+            admission.copy(),
+            watcher.loginFailure(),
+            admission.choice(survey).fullSyncObstacle(),
+            admission.backoff.problem(),
+            match.isWrong());
+    Map<String, String> fields = new LinkedHashMap<>(status(health).fields());
+    fields.putAll(health.fields());
+    return fields;
+  }
+
+  private LinkStatus status(LinkHealth health) {
     long now = transport.nowMillis();
     long lagMillis = completeAt < 0 ? -1 : now - completeAt;
     Optional<LinkSession> session = leading();
@@ -216,11 +307,22 @@ public final class StandbyLink {
       String server = session.get().server().orElse("");
       return new LinkStatus(state, server, lagBytes, lagMillis, source.ports(), survey.facts());
     }
+    // A standby may never need another sync, but a group that is about to follow does.
+    SourceFacts facts =
+        admission.isStandby()
+            ? survey.facts()
+            : survey
+                .facts()
+                .orProblem(watcher.isLockedOut() ? health.loginFailure() : "")
+                .orProblem(health.fullSyncObstacle());
     Refusal last =
         refusal
             .filter(recent -> now - recent.at < REFUSAL_SHOWN_MILLIS)
-            .orElse(new Refusal(State.IDLE, "no node has asked it for a sync", now));
-    return new LinkStatus(last.state, last.reason, -1, lagMillis, source.ports(), survey.facts());
+            .orElse(
+                attempts.isEmpty()
+                    ? new Refusal(State.IDLE, "no node has asked it for a sync", now)
+                    : new Refusal(State.WAITING, "the source has yet to begin the sync", now));
+    return new LinkStatus(last.state, last.reason, -1, lagMillis, source.ports(), facts);
   }
 
   public void close() {

@@ -70,6 +70,7 @@ public final class MasterRouter {
   private @Nullable HostPort source;
 
   private boolean forwards;
+  private boolean isWrongSource;
 
   /** Where the master port leads: to the head, unless a standby forwards its clients. */
   private @Nullable HostPort master;
@@ -136,6 +137,14 @@ public final class MasterRouter {
     forwards = true;
   }
 
+  /** A proxy forwards no client to another source than the one that the standby copies. */
+  public void setWrongSource(boolean isWrong) {
+    if (isWrong != isWrongSource) {
+      isWrongSource = isWrong;
+      follow();
+    }
+  }
+
   public void onSourceMaster(HostPort address) {
     source = address;
     follow();
@@ -157,7 +166,7 @@ public final class MasterRouter {
 
   /** Whether the master port has nowhere to go, however long its clients wait. */
   public boolean refusesClients() {
-    return isStandby() && !forwards;
+    return isStandby() && (!forwards || isWrongSource);
   }
 
   /** Empty unless the link may be open. */
@@ -220,7 +229,7 @@ public final class MasterRouter {
   }
 
   private void follow() {
-    HostPort next = isStandby() && forwards && source != null ? source : head;
+    HostPort next = isStandby() && !refusesClients() && source != null ? source : head;
     if (next == null || next.equals(master)) {
       return;
     }

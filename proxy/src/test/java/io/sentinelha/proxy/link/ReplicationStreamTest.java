@@ -37,6 +37,10 @@ final class ReplicationStreamTest {
         encode("EXEC"));
   }
 
+  private static ReplicationStream stream(boolean hasSnapshot) {
+    return new ReplicationStream(hasSnapshot, () -> 16);
+  }
+
   private static String relay(ReplicationStream stream, List<String> chunks) {
     StringBuilder relayed = new StringBuilder();
     for (String chunk : chunks) {
@@ -51,12 +55,9 @@ final class ReplicationStreamTest {
   private static void assertAtEverySplit(boolean hasSnapshot, String sent, String expected) {
     for (int at = 0; at <= sent.length(); at++) {
       List<String> halves = List.of(sent.substring(0, at), sent.substring(at));
-      assertThat(relay(new ReplicationStream(hasSnapshot), halves))
-          .as("split at %d", at)
-          .isEqualTo(expected);
+      assertThat(relay(stream(hasSnapshot), halves)).as("split at %d", at).isEqualTo(expected);
     }
-    assertThat(relay(new ReplicationStream(hasSnapshot), List.of(sent.split(""))))
-        .isEqualTo(expected);
+    assertThat(relay(stream(hasSnapshot), List.of(sent.split("")))).isEqualTo(expected);
   }
 
   @Test
@@ -78,24 +79,36 @@ final class ReplicationStreamTest {
     for (int at = 0; at <= snapshot.length(); at++) {
       List<String> chunks =
           List.of(snapshot.substring(0, at), snapshot.substring(at), commands(CHANNEL));
-      assertThat(relay(new ReplicationStream(true), chunks))
+      assertThat(relay(stream(true), chunks))
           .as("split at %d", at)
           .isEqualTo(snapshot + commands(RENAMED));
     }
-    assertThat(relay(new ReplicationStream(true), List.of((snapshot + HELLO).split(""))))
+    assertThat(relay(stream(true), List.of((snapshot + HELLO).split(""))))
         .isEqualTo(snapshot + HELLO.replace(CHANNEL, RENAMED));
   }
 
   @Test
   void quotesTheSourcesErrorButNoData() {
-    assertThatThrownBy(() -> relay(new ReplicationStream(true), List.of("-ERR cannot fork\r\n")))
+    assertThatThrownBy(() -> relay(stream(true), List.of("-ERR cannot fork\r\n")))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage("-ERR cannot fork");
     for (String sent :
         List.of("hunter2\r\n", "*hunter2\r\n", "*1\r\n$hunter2\r\n", "*1\r\n$-1\r\n")) {
-      assertThatThrownBy(() -> relay(new ReplicationStream(false), List.of(sent)))
+      assertThatThrownBy(() -> relay(stream(false), List.of(sent)))
           .isInstanceOf(IllegalArgumentException.class)
           .hasMessage("its stream is not in the protocol of Redis");
+    }
+  }
+
+  @Test
+  void stopsOnlyAtTheSelectOfAMissingDatabase() {
+    String harmless = encode("SELECT", "15") + encode("UNLINK", "20") + encode("DEL", "20");
+    assertAtEverySplit(false, harmless, harmless);
+
+    String sent = harmless + encode("select", "16").stripTrailing();
+    for (int at = 0; at <= sent.length(); at++) {
+      List<String> halves = List.of(sent.substring(0, at), sent.substring(at));
+      assertThatThrownBy(() -> relay(stream(false), halves)).hasMessageContaining("database 16,");
     }
   }
 }

@@ -84,6 +84,15 @@ final class StandbyRoutingTest {
   }
 
   @Test
+  void wrongSourceLosesItsClients() {
+    forward();
+    router.setWrongSource(true);
+
+    assertThat(router.masterRoute().backends()).isEmpty();
+    assertThat(router.masterRoute().overdue()).isTrue();
+  }
+
+  @Test
   void promotionMovesTheSessionsForGood() {
     forward();
     announce(S1, PROMOTING, 7);

@@ -1,7 +1,10 @@
 package io.sentinelha.quorum.standby;
 
+import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * What a link has found out about its source, for the checks of the commands.
@@ -36,6 +39,38 @@ public record SourceFacts(
     boolean hasSameSentinels =
         !sentinels.isEmpty() && sentinels.equals(other.sentinels) && name.equals(other.name);
     return !hasSameSentinels && !runId.equals(other.runId);
+  }
+
+  /** The source as the proxy is configured with it: each {@code NAME@SENTINEL}, or the server. */
+  public String identity() {
+    return sentinels.isEmpty()
+        ? address
+        : Arrays.stream(sentinels.split("[, ]+", -1))
+            .map(sentinel -> (name + "@" + sentinel).replaceAll("[^!-~]|,", "?"))
+            .collect(Collectors.joining(","));
+  }
+
+  /** Whether another proxy's {@link #identity} names this server, or one of these Sentinels. */
+  public boolean hasIdentity(String other) {
+    return Arrays.stream(identity().split(",", -1))
+        .anyMatch(List.of(other.split(",", -1))::contains);
+  }
+
+  /** The same facts with this problem, unless they have one. */
+  public SourceFacts orProblem(String other) {
+    return new SourceFacts(
+        sentinels,
+        name,
+        address,
+        problem.isEmpty() ? other : problem,
+        runId,
+        server,
+        dataBytes,
+        keys,
+        modules,
+        isStopped,
+        isReplica,
+        roleEpoch);
   }
 
   Map<String, String> fields() {

@@ -13,4 +13,10 @@ public record SourceServer(
     boolean isUsable,
     boolean isStopped,
     ReplicationState state,
-    long uptimeMillis) {}
+    long uptimeMillis) {
+
+  /** The same server, which the link is not to choose. */
+  public SourceServer unusable() {
+    return new SourceServer(address, isMaster, false, isStopped, state, uptimeMillis);
+  }
+}
