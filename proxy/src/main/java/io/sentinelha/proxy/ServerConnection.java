@@ -157,6 +157,9 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Ups
     if (!toMaster && group.isReadOnly(backend)) {
       traits.add(Trait.READ_ONLY);
     }
+    if (backend.isSource()) {
+      traits.add(Trait.SOURCE);
+    }
     if (scanOnly) {
       traits.add(Trait.SCAN_ONLY);
     }

@@ -229,7 +229,7 @@ public final class CommandClassifier {
   private static CommandKind ofScript(List<String> args) {
     return switch (keyword(args, 1)) {
       case "load", "flush" -> CommandKind.SCRIPT;
-      case "exists" -> CommandKind.READ;
+      case "exists" -> CommandKind.SCRIPT_EXISTS;
       case "debug" -> CommandKind.PASS_THROUGH;
       default -> CommandKind.SIDE_EFFECT;
     };

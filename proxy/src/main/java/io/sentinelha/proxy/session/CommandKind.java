@@ -20,6 +20,8 @@ enum CommandKind {
   EVAL_RO,
   /** Changes only the script cache, and may be sent again. */
   SCRIPT,
+  /** A read whose answer must still hold after a standby has taken over from its source. */
+  SCRIPT_EXISTS,
   SCAN,
   MULTI,
   EXEC,
@@ -81,7 +83,11 @@ enum CommandKind {
   }
 
   boolean reads() {
-    return this == READ || this == SCAN || this == BLOCKING_READ || isCostlyRead();
+    return this == READ
+        || this == SCRIPT_EXISTS
+        || this == SCAN
+        || this == BLOCKING_READ
+        || isCostlyRead();
   }
 
   boolean blocks() {
@@ -103,6 +109,7 @@ enum CommandKind {
     return blocks()
         || changesSession()
         || this == SCAN
+        || this == SCRIPT_EXISTS
         || this == NOTIFICATIONS
         || this == MULTI
         || this == EXEC;

@@ -53,7 +53,7 @@ public final class ProxySession {
     responder = new LocalResponder(session);
     subscriber = new SubscriberHandover(session);
     recovery = new LinkRecovery(session, responder, subscriber);
-    dispatcher = new RequestDispatcher(session, responder, recovery, subscriber);
+    dispatcher = new RequestDispatcher(session, responder, recovery, subscriber, scripts);
     matcher = new ReplyMatcher(session, new StateTracker(session, scripts), recovery);
   }
 

@@ -17,6 +17,7 @@ final class RequestDispatcher {
   private final SubscriberHandover subscriber;
   private final PipelineWindow window = new PipelineWindow();
   private final RequestLog requests;
+  private final ScriptRegistry scripts;
 
   /** Requests from this offset on are not served, because the proxy is stopping. */
   private long stopAt = NEVER;
@@ -28,11 +29,13 @@ final class RequestDispatcher {
       SessionContext session,
       LocalResponder responder,
       LinkRecovery recovery,
-      SubscriberHandover subscriber) {
+      SubscriberHandover subscriber,
+      ScriptRegistry scripts) {
     this.session = session;
     this.responder = responder;
     this.recovery = recovery;
     this.subscriber = subscriber;
+    this.scripts = scripts;
     this.requests = session.requests;
   }
 
@@ -143,6 +146,9 @@ final class RequestDispatcher {
     if (kind == CommandKind.SCAN) {
       return sendScan(server);
     }
+    if (kind == CommandKind.SCRIPT_EXISTS && server.info.has(ServerInfo.Trait.SOURCE)) {
+      return sendScriptExists();
+    }
     if (!isExclusive(kind)) {
       requests.send(kind);
       sendOrdinaryRequests();
@@ -244,6 +250,16 @@ final class RequestDispatcher {
     }
     requests.take(CommandKind.SCAN);
     toServer(RequestEncoder.encode(ScanCursors.forServer(args, server.info.id())));
+    return true;
+  }
+
+  private boolean sendScriptExists() {
+    if (!session.isIdle()) {
+      return false; // The registry learns of an earlier SCRIPT LOAD from its reply.
+    }
+    List<String> args = requests.nextArguments();
+    requests.take(CommandKind.SCRIPT_EXISTS);
+    toServer(RequestEncoder.encode(scripts.hideUnknown(args)));
     return true;
   }
 

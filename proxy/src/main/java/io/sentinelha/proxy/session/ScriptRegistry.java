@@ -2,11 +2,19 @@ package io.sentinelha.proxy.session;
 
 import static io.sentinelha.proxy.session.CommandClassifier.keyword;
 
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The scripts that clients have given to a master, which since Redis 7 does not pass them to its
@@ -14,12 +22,16 @@ import java.util.stream.Stream;
  */
 public final class ScriptRegistry {
   private static final int ENTRY_BYTES = 80;
+  private static final String NO_DIGEST = "0".repeat(40);
 
   private final long maxBytes;
   private final Set<String> loaded = new LinkedHashSet<>();
 
   /** Evicted first, because some applications generate a new script for each EVAL. */
   private final Set<String> evaluated = new LinkedHashSet<>();
+
+  /** Of all bodies. Null until it is needed, which is only while a standby forwards. */
+  private @Nullable Set<String> digests;
 
   private long bytes;
 
@@ -36,6 +48,7 @@ public final class ScriptRegistry {
     } else if (keyword(args, 1).equals("flush")) {
       loaded.clear();
       evaluated.clear();
+      digests = null;
       bytes = 0;
     } else if (args.size() > 2) {
       add(loaded, args.get(2));
@@ -48,12 +61,50 @@ public final class ScriptRegistry {
     }
     if (!bodies.remove(body)) {
       bytes += size(body);
+      if (digests != null) {
+        digests.add(digest(body));
+      }
     }
     bodies.add(body);
     while (bytes > maxBytes) {
       Iterator<String> oldest = (evaluated.isEmpty() ? loaded : evaluated).iterator();
-      bytes -= size(oldest.next());
+      String dropped = oldest.next();
+      bytes -= size(dropped);
       oldest.remove();
+      if (digests != null && !loaded.contains(dropped)) {
+        digests.remove(digest(dropped));
+      }
+    }
+  }
+
+  /**
+   * Rewrites a SCRIPT EXISTS so that the server denies each script that this proxy could not load
+   * into the next master. The client then loads it, through the proxy.
+   */
+  synchronized List<String> hideUnknown(List<String> args) {
+    if (digests == null) {
+      digests =
+          bodies().stream()
+              .map(ScriptRegistry::digest)
+              .collect(Collectors.toCollection(HashSet::new));
+    }
+    List<String> request = new ArrayList<>(args);
+    for (int i = 2; i < args.size(); i++) {
+      if (!digests.contains(keyword(args, i))) {
+        request.set(i, NO_DIGEST);
+      }
+    }
+    return request;
+  }
+
+  private static String digest(String body) {
+    try {
+      return HexFormat.of()
+          .formatHex(
+              MessageDigest.getInstance("SHA-1")
+                  .digest(body.getBytes(StandardCharsets.ISO_8859_1)));
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every JVM has SHA-1", e);
     }
   }
 

@@ -15,6 +15,8 @@ public record ServerInfo(String id, Set<Trait> traits) {
     SAW_CERTIFICATE,
     /** A replica on which no script can write. */
     READ_ONLY,
+    /** The master of a standby's source, whose scripts the standby lacks. */
+    SOURCE,
     /** The connection serves only the SCAN for which {@link SessionEffects#seek} was called. */
     SCAN_ONLY
   }
