@@ -32,8 +32,12 @@ final class LinkUser {
 
   /** The name has the group's ID, because a source can have several standbys. */
   LinkUser(GroupPlan plan, String password) {
-    this.name = "link-" + plan.id();
+    this.name = nameIn(plan);
     this.password = password;
+  }
+
+  static String nameIn(GroupPlan plan) {
+    return "link-" + plan.id();
   }
 
   Credentials login() {

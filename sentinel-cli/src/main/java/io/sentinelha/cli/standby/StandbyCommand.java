@@ -13,12 +13,14 @@ import picocli.CommandLine.Command;
     footer = {
       "  sentinel standby follow mymaster          copy the source, and keep following it",
       "  sentinel standby switchover mymaster      take over without losing a write",
-      "  sentinel standby promote mymaster         take over after the source is lost"
+      "  sentinel standby promote mymaster         take over after the source is lost",
+      "  sentinel standby cleanup mymaster         remove the link after moving in"
     },
     subcommands = {
       FollowCommand.class,
       TakeOverCommand.class,
       PromoteCommand.class,
+      CleanupCommand.class,
       CommandLine.HelpCommand.class
     })
 public final class StandbyCommand {}
