@@ -1,7 +1,10 @@
 package io.sentinelha.cli.standby;
 
 import io.sentinelha.cli.client.GroupStatus;
+import io.sentinelha.core.acl.AclRules;
+import io.sentinelha.core.acl.StandardUser;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -10,7 +13,7 @@ import java.util.stream.Stream;
 record AffectedClients(List<GroupStatus.Proxy> proxies) {
 
   static AffectedClients of(ModeClient group) {
-    return new AffectedClients(group.supervisor().group(group.name()).proxies());
+    return new AffectedClients(group.details().map(GroupStatus::proxies).orElse(List.of()));
   }
 
   /** When a group whose master has these clients becomes a standby. */
@@ -21,6 +24,34 @@ record AffectedClients(List<GroupStatus.Proxy> proxies) {
                 "With source-forward, they move to the source, and need a login and their scripts there. Otherwise their writes get READONLY")
                 .stream())
         .toList();
+  }
+
+  /** The applications' logins that work only after the switchover. */
+  static Optional<String> byForwarding(Map<String, AclRules> here, Map<String, AclRules> source) {
+    List<String> internal =
+        Stream.of(StandardUser.values())
+            .filter(user -> user != StandardUser.APP && user != StandardUser.DEFAULT)
+            .map(StandardUser::userName)
+            .toList();
+    String refused =
+        here.entrySet().stream()
+            .filter(
+                user ->
+                    user.getValue().isEnabled()
+                        && !internal.contains(user.getKey())
+                        && !user.getKey().matches("link-\\p{XDigit}{8}"))
+            .filter(
+                user ->
+                    !source
+                        .getOrDefault(user.getKey(), AclRules.NONE)
+                        .acceptsLoginsOf(user.getValue()))
+            .map(user -> "'" + user.getKey() + "'")
+            .collect(Collectors.joining(", "));
+    return refused.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "forwarded clients log in at the source, where this group's logins as %s get WRONGPASS. Keep the source's logins until the switchover, or add these there"
+                .formatted(refused));
   }
 
   /** When a source whose master has these clients is stopped. */

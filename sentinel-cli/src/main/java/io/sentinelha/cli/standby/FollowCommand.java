@@ -13,11 +13,13 @@ import io.sentinelha.cli.client.SupervisorClient;
 import io.sentinelha.quorum.standby.GroupRole.Kind;
 import io.sentinelha.quorum.standby.LinkStatus;
 import io.sentinelha.quorum.standby.SourceFacts;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -27,7 +29,7 @@ import picocli.CommandLine.Option;
     name = "follow",
     description = {
       "Makes the group a standby of the source that its proxies name, and waits for the sync.",
-      "The group then takes no writes. Nothing is changed at the source."
+      "It first checks what the whole move needs. The group then takes no writes, unless the sync cannot begin. Nothing is changed at the source."
     },
     exitCodeList = {
       ClientCommand.NO_SUCH_MASTER,
@@ -47,8 +49,16 @@ final class FollowCommand extends ClientCommand {
 
   @Option(
       names = "--force",
-      description = "Discard although the source is empty, or clients are writing to this group.")
+      description =
+          "Discard although the source is empty, or clients are writing to this group. Follow a source that no switchover could stop.")
   private boolean isForced;
+
+  @Option(
+      names = "--source-profile",
+      paramLabel = "FILE",
+      description =
+          "A profile with an administrator's logins and the TLS files for the source, to run the switchover's checks too.")
+  private Optional<Path> sourceProfile = Optional.empty();
 
   @Option(names = "--yes", description = "Do not ask before discarding data.")
   private boolean yes;
@@ -78,17 +88,26 @@ final class FollowCommand extends ClientCommand {
         seen.filter(facts -> facts.problem().isEmpty()).orElseGet(() -> group.link().source());
     boolean changesRole = discards || !status.role().isStandby();
     Optional<String> loss = changesRole ? check(group, status, source) : Optional.empty();
+    if (changesRole || dryRun) {
+      new MoveSurvey(group, sourceProfile, !isForced && !status.role().isStandby(), this::warn)
+          .run(source);
+    }
     if (dryRun) {
       loss.ifPresent(this::warn);
       return report(group.name() + " would follow", source, true);
     }
+    BooleanSupplier undo = () -> false;
     if (changesRole) {
       loss.ifPresent(consequence -> Consent.SCRIPTS_NEED_YES.require(consequence, yes));
-      if (!group.change(status, Kind.SEEDING).role().isStandby()) {
+      FormerRole former = FormerRole.of(group, status);
+      ModeStatus seeding = group.change(status, Kind.SEEDING);
+      if (!seeding.role().isStandby()) {
         throw new CommandFailedException("another command has changed the role meanwhile");
       }
+      undo = () -> former.restore(seeding);
     }
-    new SyncWait(group).await(Duration.ofMillis(timeoutMillis));
+    new SyncWait(group).await(Duration.ofMillis(timeoutMillis), undo);
+    ServerStop.resumeScriptsOf(group, this::warn);
     group.awaitEverywhere(supervisors, Kind.STANDBY);
     return report(group.name() + " is a standby, and follows", group.link().source(), false);
   }

@@ -1,6 +1,7 @@
 package io.sentinelha.cli.standby;
 
 import io.sentinelha.cli.client.CommandFailedException;
+import io.sentinelha.cli.client.GroupStatus;
 import io.sentinelha.cli.client.Poll;
 import io.sentinelha.cli.client.Progress;
 import io.sentinelha.cli.client.SupervisorClient;
@@ -12,6 +13,7 @@ import io.sentinelha.resp.RespValue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -32,6 +34,17 @@ record ModeClient(SupervisorClient supervisor, String name, Progress progress) {
 
   ModeStatus statusAt(SupervisorClient other) {
     return ModeStatus.of(other.request("STANDBY", "STATUS", name).map());
+  }
+
+  /** The group's nodes and proxies. A promotion must not fail because this report is late. */
+  Optional<GroupStatus> details() {
+    try {
+      return Optional.of(
+          supervisor.status(SupervisorClient.FORECAST_TIMEOUT, Optional.of(name)).onlyGroup());
+    } catch (CommandFailedException e) {
+      progress.waiting("the nodes and proxies were not checked: " + e.text());
+      return Optional.empty();
+    }
   }
 
   /** While a change is unfinished, either role may turn out to be the group's. */

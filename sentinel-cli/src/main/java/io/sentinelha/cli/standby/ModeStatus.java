@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param linkAddress the setting standby-link; empty without it
  * @param completeMillis how long ago the standby last had all of the source's data; -1 if unknown
  * @param link empty unless a proxy with a source reports to this supervisor
+ * @param fields the whole reply
  */
 record ModeStatus(
     Kind role,
@@ -25,7 +26,8 @@ record ModeStatus(
     boolean followsLink,
     boolean isLinked,
     long completeMillis,
-    Optional<LinkStatus> link) {
+    Optional<LinkStatus> link,
+    Map<String, String> fields) {
 
   static ModeStatus of(Map<String, String> fields) {
     String headLink = fields.getOrDefault("head-link", "none");
@@ -39,6 +41,7 @@ record ModeStatus(
         !headLink.equals("none"),
         headLink.equals("up"),
         Long.parseLong(fields.getOrDefault("complete-ms", "-1")),
-        LinkStatus.of(fields));
+        LinkStatus.of(fields),
+        fields);
   }
 }

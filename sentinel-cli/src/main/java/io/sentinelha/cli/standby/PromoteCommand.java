@@ -42,11 +42,17 @@ final class PromoteCommand extends ClientCommand {
     ModeClient group = new ModeClient(target, master.get(), new Progress(err()));
     ModeStatus status = group.settled();
     if (status.role() == Kind.PRIMARY) {
+      if (!dryRun) {
+        ServerStop.resumeScriptsOf(group, this::warn);
+      }
       return report(
           group.name() + " is a primary already; its master is " + group.awaitMaster() + ".",
           status);
     }
     String risk = risk(status);
+    if (status.role().isStandby()) {
+      AffectedClients.of(group).byPromotion().ifPresent(this::warn);
+    }
     if (dryRun) {
       return report(group.name() + " would become a primary, although " + risk + ".", status);
     }
@@ -55,6 +61,7 @@ final class PromoteCommand extends ClientCommand {
       throw new CommandFailedException("another command has changed the role meanwhile");
     }
     String head = group.awaitMaster();
+    ServerStop.resumeScriptsOf(group, this::warn);
     if (yes) {
       warn(risk); // Otherwise the question has said it.
     }

@@ -2,8 +2,11 @@ package io.sentinelha.cli.standby;
 
 import io.sentinelha.cli.client.CommandFailedException;
 import io.sentinelha.cli.client.Connection;
+import io.sentinelha.cli.client.GroupStatus;
 import io.sentinelha.cli.client.NodeConnection;
+import io.sentinelha.cli.client.SupervisorClient;
 import io.sentinelha.core.acl.AclRules;
+import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.info.NodeFacts;
 import io.sentinelha.quorum.standby.WriteStop;
 import io.sentinelha.resp.RespValue;
@@ -13,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** Stops the writes of one server of a source, saves that, and undoes it. */
 record ServerStop(NodeConnection node) {
@@ -86,6 +90,23 @@ record ServerStop(NodeConnection node) {
     requests.forEach(this::call);
     if (mayRewrite && !requests.isEmpty()) {
       save();
+    }
+  }
+
+  /** For a group that may have been a source. Its supervisors lift only the guard. */
+  static void resumeScriptsOf(ModeClient group, Consumer<String> warn) {
+    SupervisorClient supervisor = group.supervisor();
+    for (GroupStatus.Node each : group.details().map(GroupStatus::nodes).orElse(List.of())) {
+      if (each.version().matches("(?i)(redis )?6\\..*")) {
+        try (NodeConnection node =
+            supervisor.openDataNode(Endpoint.parse(each.address()).orElseThrow())) {
+          new ServerStop(node).resumeScripts(true);
+        } catch (IOException | CommandFailedException e) {
+          warn.accept(
+              "cannot check the users of %s. If a switchover has stopped its scripts, run this command again when an administrator's login reaches it"
+                  .formatted(each.address()));
+        }
+      }
     }
   }
 

@@ -8,6 +8,7 @@ import io.sentinelha.quorum.standby.GroupRole.Kind;
 import io.sentinelha.quorum.standby.LinkStatus;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /** Waits until every running node of a standby follows the source, and says what it waits for. */
 record SyncWait(ModeClient group) {
@@ -17,7 +18,10 @@ record SyncWait(ModeClient group) {
   /** A long sync is mentioned again after this time. */
   private static final long REMINDER_SECONDS = 10;
 
-  void await(Duration timeout) {
+  /**
+   * @param undo returns the group to its former role, if that is still possible
+   */
+  void await(Duration timeout, BooleanSupplier undo) {
     Poll poll = Poll.every(INTERVAL).atMost(timeout);
     Poll stuck = Poll.every(INTERVAL).atMost(ModeClient.PATIENCE);
     while (true) {
@@ -41,7 +45,13 @@ record SyncWait(ModeClient group) {
       if (poll.elapsed().toSeconds() >= 2) {
         group.progress().waiting(obstacle.get());
       }
-      if (stuck.isOver() || !poll.awaitNext()) {
+      boolean isStuck = stuck.isOver();
+      if (isStuck && undo.getAsBoolean()) {
+        throw new CommandFailedException(
+            "the sync has failed, and the group has its former role and data again: "
+                + obstacle.get());
+      }
+      if (isStuck || !poll.awaitNext()) {
         throw unfinished(
             obstacle.get()
                 + ". The group is a standby now, takes no writes, and keeps trying. Run the command again to wait longer. If the source is a standby too, no site takes writes: run 'sentinel standby promote' at the one with the good data");

@@ -170,6 +170,7 @@ final class TakeOverCommand extends ClientCommand {
       return report("dry-run", "The checks have passed. In a switchover, " + plan + ".");
     }
     Consent.SCRIPTS_PROCEED.require(plan, yes);
+    ServerStop.resumeScriptsOf(group, this::warn);
     ModeStatus from = group.await(TakeOverCommand::whyNotCurrent);
     InterruptHook hook = InterruptHook.install(() -> warn("interrupted: " + UNFINISHED));
     try (Nodes own = Nodes.of(target, group.name())) {

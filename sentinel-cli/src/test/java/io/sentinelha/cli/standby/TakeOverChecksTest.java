@@ -62,6 +62,33 @@ final class TakeOverChecksTest {
   }
 
   @Test
+  void anApplicationMayHaveTheNameOfAStandardUser() {
+    lacks("admin", client("", "N", "get", "admin"));
+
+    assertThat(checks.objections()).hasSize(1);
+  }
+
+  @Test
+  void aLoneServerMustHaveNoSentinels() {
+    checks.findSentinels(client("shop", "N", "get", "default"));
+    assertThat(checks.objections()).isEmpty();
+
+    checks.findSentinels(client("sentinel-12ab34cd-cmd", "N", "ping", "default"));
+    assertThat(checks.objections()).singleElement().asString().contains("source-sentinels");
+  }
+
+  @Test
+  void scriptsThatCannotBeStoppedAreAnObjection() {
+    String info = "redis_version:%s\r\nnumber_of_cached_scripts:2\r\n";
+    checks.checkScripts(NodeFacts.parse(info.formatted("6.0.16")), NodeFacts.parse(""));
+    assertThat(checks.objections()).isEmpty();
+    assertThat(checks.warnings()).singleElement().asString().contains("NOSCRIPT");
+
+    checks.checkScripts(NodeFacts.parse(info.formatted("5.0.14")), NodeFacts.parse(""));
+    assertThat(checks.objections()).hasSize(1);
+  }
+
+  @Test
   void settingIsAnObjectionOnlyIfItLosesData() {
     compare(
         Map.of("timeout", "0", "protected-mode", "no"),
