@@ -6,6 +6,7 @@ import static io.sentinelha.resp.client.RespClient.text;
 import io.sentinelha.proxy.routing.HostPort;
 import io.sentinelha.proxy.routing.SupervisorReport;
 import io.sentinelha.quorum.standby.LinkBriefing;
+import io.sentinelha.quorum.standby.Marks;
 import io.sentinelha.quorum.standby.RoleReport;
 import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
@@ -39,7 +40,8 @@ final class SupervisorReplies {
                 role ->
                     RoleReport.parse(text(role))
                         .orElseThrow(() -> new IllegalArgumentException("the role is malformed")))
-            .orElse(RoleReport.NONE));
+            .orElse(RoleReport.NONE),
+        find(reply, "marks").flatMap(marks -> Marks.parse(text(marks))).orElse(Marks.NONE));
   }
 
   /**

@@ -2,15 +2,17 @@ package io.sentinelha.proxy.routing;
 
 import io.sentinelha.quorum.standby.GroupRole;
 import io.sentinelha.quorum.standby.LinkPermit;
+import io.sentinelha.quorum.standby.Marks;
 import io.sentinelha.quorum.standby.RoleReport;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** Follows a group's role through its supervisors' reports. */
 final class ModeTracker {
 
-  private record Received(RoleReport report, long at) {}
+  private record Received(RoleReport report, Marks marks, long at) {}
 
   private final Map<HostPort, Received> reports = new HashMap<>();
   private GroupRole role = GroupRole.NONE;
@@ -19,8 +21,8 @@ final class ModeTracker {
    * @param isMajority whether a majority of the supervisors answers. Only then is an earlier role
    *     believed, as after they have all lost their state
    */
-  void onReport(HostPort from, RoleReport report, boolean isMajority, long now) {
-    reports.put(from, new Received(report, now));
+  void onReport(HostPort from, RoleReport report, Marks marks, boolean isMajority, long now) {
+    reports.put(from, new Received(report, marks, now));
     role =
         reports.values().stream()
             .map(received -> received.report.role().chosen())
@@ -53,6 +55,7 @@ final class ModeTracker {
         (at, received) ->
             distinct.put(
                 ids.getOrDefault(at, at.toString()), received.report.agedBy(now - received.at)));
-    return LinkPermit.of(distinct.values(), supervisors);
+    List<Marks> marks = reports.values().stream().map(Received::marks).toList();
+    return LinkPermit.of(distinct.values(), marks, supervisors);
   }
 }

@@ -1,5 +1,6 @@
 package io.sentinelha.proxy.routing;
 
+import io.sentinelha.quorum.standby.Marks;
 import io.sentinelha.quorum.standby.RoleReport;
 import java.util.Map;
 
@@ -16,17 +17,18 @@ public record SupervisorReport(
     long holdId,
     long holdMillis,
     Map<HostPort, String> replicas,
-    RoleReport role) {
+    RoleReport role,
+    Marks marks) {
 
   /** About a group that has never been a standby. */
   public SupervisorReport(
       HostPort master, long epoch, long holdId, long holdMillis, Map<HostPort, String> replicas) {
-    this(master, epoch, holdId, holdMillis, replicas, RoleReport.NONE);
+    this(master, epoch, holdId, holdMillis, replicas, RoleReport.NONE, Marks.NONE);
   }
 
   /** A lease counts from the request, or a proxy that was frozen would obey an ended hold. */
   public SupervisorReport agedBy(long millis) {
     return new SupervisorReport(
-        master, epoch, holdId, holdMillis - millis, replicas, role.agedBy(millis));
+        master, epoch, holdId, holdMillis - millis, replicas, role.agedBy(millis), marks);
   }
 }

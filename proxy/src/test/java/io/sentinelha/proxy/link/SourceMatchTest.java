@@ -20,7 +20,8 @@ final class SourceMatchTest {
 
   private boolean isWrong(SourceSurvey survey, String... followed) {
     StandbyData data = new StandbyData(List.of(at(1000)), 0, OptionalLong.empty());
-    LinkPermit permit = new LinkPermit(new GroupRole(epoch, GroupRole.Kind.STANDBY), List.of(data));
+    LinkPermit permit =
+        new LinkPermit(new GroupRole(epoch, GroupRole.Kind.STANDBY), List.of(data), List.of());
     match.update(permit, List.of(followed), survey);
     return match.isWrong();
   }

@@ -4,6 +4,7 @@ import static io.sentinelha.proxy.routing.SessionRoute.Use.LEAVE;
 import static io.sentinelha.proxy.routing.SessionRoute.Use.OPEN;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.quorum.standby.Marks;
 import io.sentinelha.quorum.standby.RoleRecord;
 import io.sentinelha.quorum.standby.RoleReport;
 import io.sentinelha.quorum.standby.StandbyData;
@@ -30,7 +31,8 @@ final class StandbyRoutingTest {
 
   private void announce(HostPort supervisor, String role, long hold) {
     RoleReport report = new RoleReport(RoleRecord.parse(role).orElseThrow(), StandbyData.UNKNOWN);
-    router.onSupervisor(supervisor, new SupervisorReport(HEAD, 1, hold, 2_000, Map.of(), report));
+    router.onSupervisor(
+        supervisor, new SupervisorReport(HEAD, 1, hold, 2_000, Map.of(), report, Marks.NONE));
   }
 
   private void probe(HostPort server, boolean isReplica) {

@@ -10,8 +10,9 @@ import java.util.Optional;
  * The supervisors' consent that the link is open.
  *
  * @param reports of those that know the latest role
+ * @param marks of every supervisor that answers, even one that knows only an earlier role
  */
-public record LinkPermit(GroupRole role, List<StandbyData> reports) {
+public record LinkPermit(GroupRole role, List<StandbyData> reports, List<Marks> marks) {
 
   /**
    * Empty unless a majority reports the role standby.
@@ -19,7 +20,8 @@ public record LinkPermit(GroupRole role, List<StandbyData> reports) {
    * @param reports one for each supervisor that answers
    * @param supervisors how many the group has
    */
-  public static Optional<LinkPermit> of(Collection<RoleReport> reports, int supervisors) {
+  public static Optional<LinkPermit> of(
+      Collection<RoleReport> reports, List<Marks> marks, int supervisors) {
     GroupRole latest =
         reports.stream().map(r -> r.role().chosen()).reduce(GroupRole.NONE, GroupRole::max);
     long consenting = reports.stream().filter(r -> r.role().keepsLinkOpen()).count();
@@ -32,7 +34,8 @@ public record LinkPermit(GroupRole role, List<StandbyData> reports) {
             reports.stream()
                 .filter(r -> r.role().chosen().since() == latest.since())
                 .map(RoleReport::data)
-                .toList()));
+                .toList(),
+            marks));
   }
 
   /** The best-informed report. A supervisor that was away may know only an abandoned history. */

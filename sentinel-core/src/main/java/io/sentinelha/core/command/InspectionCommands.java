@@ -1,9 +1,12 @@
 package io.sentinelha.core.command;
 
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.StandbyDetails;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.quorum.standby.Generations;
+import io.sentinelha.quorum.standby.Marks;
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.ReplyBuffer;
@@ -13,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -21,7 +25,11 @@ import java.util.function.Supplier;
  *
  * @param clock the clock of the view's timestamps, in milliseconds
  */
-record InspectionCommands(Supplier<SupervisorView> view, LongSupplier clock, ProcessAccess host) {
+record InspectionCommands(
+    Supplier<SupervisorView> view,
+    Function<String, StandbyDetails> standbys,
+    LongSupplier clock,
+    ProcessAccess host) {
 
   static final CommandError NO_SUCH_MASTER = CommandError.of("ERR No such master with that name");
   private static final int NAME = 2;
@@ -43,7 +51,7 @@ record InspectionCommands(Supplier<SupervisorView> view, LongSupplier clock, Pro
     Collection<PrimaryView> all = view.get().primaries().values();
     long now = clock.getAsLong();
     reply.array(all.size());
-    all.forEach(master -> InstanceFields.write(reply, master, now));
+    all.forEach(master -> InstanceFields.write(reply, master, Map.of(), now));
   }
 
   /**
@@ -67,8 +75,19 @@ record InspectionCommands(Supplier<SupervisorView> view, LongSupplier clock, Pro
     if (master == null) {
       reply.error(NO_SUCH_MASTER.text());
     } else {
-      InstanceFields.write(reply, master, clock.getAsLong());
+      InstanceFields.write(reply, master, forOtherSite(master), clock.getAsLong());
     }
+  }
+
+  /** The link of another site reads these fields here, because its login may run little else. */
+  private Map<String, String> forOtherSite(PrimaryView master) {
+    if (master.settings().standbyLink().isEmpty()) {
+      return Map.of();
+    }
+    Marks marks = standbys.apply(master.name()).marks();
+    return Map.of(
+        Generations.PUBLISHED,
+        Long.toString(new Generations(marks, master.standby().record().chosen()).own()));
   }
 
   void replicas(CommandCall call) {

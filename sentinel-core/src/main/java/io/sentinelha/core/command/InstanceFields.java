@@ -10,6 +10,7 @@ import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.resp.ReplyBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -27,7 +28,7 @@ final class InstanceFields {
     this.now = now;
   }
 
-  static void write(ReplyBuffer reply, PrimaryView master, long now) {
+  static void write(ReplyBuffer reply, PrimaryView master, Map<String, String> more, long now) {
     InstanceFields fields = new InstanceFields(now);
     NodeView node = master.node();
     fields.identity(master.name(), node.address(), node.runId(), InstanceFlags.of(master, now));
@@ -53,6 +54,7 @@ final class InstanceFields {
               fields.add("failover-paused-for", restraint.until() - now);
               fields.add("failover-paused-reason", restraint.reason());
             });
+    more.forEach(fields::add);
     fields.writeTo(reply);
   }
 

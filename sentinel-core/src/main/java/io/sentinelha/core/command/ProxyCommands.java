@@ -2,6 +2,7 @@ package io.sentinelha.core.command;
 
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.ProxyState;
+import io.sentinelha.core.engine.StandbyDetails;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
@@ -11,15 +12,20 @@ import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.ReplyBuffer;
 import io.sentinelha.resp.server.CommandCall;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /** Handles SENTINEL PROXY, with which proxies register and learn where the master is. */
-record ProxyCommands(Supplier<SupervisorView> view, LongSupplier clock, EngineGateway engine) {
+record ProxyCommands(
+    Supplier<SupervisorView> view,
+    Function<String, StandbyDetails> standbys,
+    LongSupplier clock,
+    EngineGateway engine) {
   private static final Pattern TOKEN = Pattern.compile("[!-~]{1,300}");
   private static final Pattern ZONE = Pattern.compile("\\P{Cntrl}{0,300}");
   private static final Pattern TEXT = Pattern.compile("\\P{Cntrl}{0,2000}");
@@ -42,7 +48,7 @@ record ProxyCommands(Supplier<SupervisorView> view, LongSupplier clock, EngineGa
     } else if (action.equals("link")
         && args.count() % 2 == 1
         && args.count() <= MAX_LINK_ARGUMENTS) {
-      engine.post(new Event.LinkReported(master.name(), checked(args, 4, TOKEN), link(args)));
+      engine.post(link(master, args));
       call.reply().ok();
     } else if (action.equals("list") && args.count() == 4) {
       writeList(call.reply(), master.proxies());
@@ -61,12 +67,13 @@ record ProxyCommands(Supplier<SupervisorView> view, LongSupplier clock, EngineGa
         Long.parseLong(checked(args, 9, NUMBER)));
   }
 
-  private static LinkStatus link(Args args) {
-    Map<String, String> fields = new HashMap<>();
+  private static Event link(PrimaryView master, Args args) {
+    Map<String, String> fields = new LinkedHashMap<>();
     for (int i = 5; i < args.count(); i += 2) {
-      fields.put(args.text(i), checked(args, i + 1, TEXT));
+      fields.put(checked(args, i, TOKEN), checked(args, i + 1, TEXT));
     }
-    return LinkStatus.of(fields).orElseThrow(() -> CommandError.SYNTAX);
+    LinkStatus status = LinkStatus.of(fields).orElseThrow(() -> CommandError.SYNTAX);
+    return new Event.LinkReported(master.name(), checked(args, 4, TOKEN), status, fields);
   }
 
   private static String checked(Args args, int index, Pattern allowed) {
@@ -78,9 +85,10 @@ record ProxyCommands(Supplier<SupervisorView> view, LongSupplier clock, EngineGa
 
   private void writeInstructions(ReplyBuffer reply, PrimaryView master) {
     boolean hasRole = !master.standby().record().equals(RoleRecord.NONE);
-    reply.map(hasRole ? 7 : 6);
+    reply.map(hasRole ? 8 : 6);
     if (hasRole) {
       reply.bulk("role").bulk(master.standby().reportAt(clock.getAsLong()).toString());
+      reply.bulk("marks").bulk(standbys.apply(master.name()).marks().toString());
     }
     reply.bulk("ip").bulk(master.address().host());
     reply.bulk("port").bulk(Integer.toString(master.address().port()));

@@ -2,6 +2,7 @@ package io.sentinelha.core.command;
 
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.StandbyDetails;
 import io.sentinelha.core.engine.StandbyView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.quorum.standby.GroupRole;
@@ -12,10 +13,12 @@ import io.sentinelha.resp.server.CommandCall;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /** Handles SENTINEL STANDBY, on which the commands of {@code sentinel standby} are built. */
-record StandbyCommands(ManagementCommands management, LongSupplier clock) {
+record StandbyCommands(
+    ManagementCommands management, Function<String, StandbyDetails> standbys, LongSupplier clock) {
 
   private static final long LONGEST_HOLD_MILLIS = 60_000;
   private static final CommandError USAGE =
@@ -62,7 +65,10 @@ record StandbyCommands(ManagementCommands management, LongSupplier clock) {
     fields.put("head-link", standby.feed().map(feed -> feed.isUp() ? "up" : "down").orElse("none"));
     long now = clock.getAsLong();
     fields.put("complete-ms", Long.toString(standby.completeAt().map(at -> now - at).orElse(-1L)));
+    StandbyDetails details = standbys.apply(master.name());
+    fields.put("marks", details.marks().toString());
     standby.link().ifPresent(link -> fields.putAll(link.fields()));
+    details.report(standby).forEach(fields::putIfAbsent);
     return fields;
   }
 }

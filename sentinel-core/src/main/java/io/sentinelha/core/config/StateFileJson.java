@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.sentinelha.core.config.StateFileContent.Replacement;
 import io.sentinelha.core.engine.SavedRole;
+import io.sentinelha.quorum.standby.Marks;
 import io.sentinelha.quorum.view.ViewText;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -59,8 +60,16 @@ final class StateFileJson {
     stateFile.views().forEach((master, view) -> views.put(master, view.toString()));
     putUnlessEmpty(root, "views", views);
     ObjectNode roles = MAPPER.createObjectNode();
-    stateFile.roles().forEach((master, role) -> roles.put(master, role.toString()));
+    ObjectNode marks = MAPPER.createObjectNode();
+    for (Map.Entry<String, SavedRole> role : stateFile.roles().entrySet()) {
+      // Release 1.3.0 would take a mark for a replication ID, but ignores a key of their own.
+      roles.put(role.getKey(), role.getValue().with(Marks.NONE).toString());
+      if (!role.getValue().marks().equals(Marks.NONE)) {
+        marks.put(role.getKey(), role.getValue().marks().toString());
+      }
+    }
     putUnlessEmpty(root, "roles", roles);
+    putUnlessEmpty(root, "marks", marks);
     stateFile.requirePassHash().ifPresent(hash -> root.put(REQUIREPASS_HASH, hash));
     StringWriter text = new StringWriter();
     try (JsonGenerator json = MAPPER.createGenerator(text)) {
@@ -117,8 +126,15 @@ final class StateFileJson {
           masters,
           texts(root.path("removed"), "removed"),
           parsed(root, "views", "a view", ViewText::view),
-          parsed(root, "roles", "a role record", SavedRole::parse),
+          roles(root),
           Optional.ofNullable(root.path(REQUIREPASS_HASH).textValue()));
+    }
+
+    private Map<String, SavedRole> roles(JsonNode root) throws ConfigException {
+      Map<String, SavedRole> roles = parsed(root, "roles", "a role record", SavedRole::parse);
+      Map<String, Marks> marks = parsed(root, "marks", "a list of marks", Marks::parse);
+      roles.replaceAll((master, role) -> role.with(marks.getOrDefault(master, Marks.NONE)));
+      return roles;
     }
 
     private <T> Map<String, T> parsed(

@@ -302,7 +302,14 @@ public sealed interface Event
   record ProxyLeft(String name, String id) implements Event {}
 
   /** A proxy reports on its link to a standby's source. */
-  record LinkReported(String name, String proxyId, LinkStatus status) implements Event {}
+  record LinkReported(String name, String proxyId, LinkStatus status, Map<String, String> fields)
+      implements Event {
+
+    /** A report that has no fields beyond its status. */
+    public LinkReported(String name, String proxyId, LinkStatus status) {
+      this(name, proxyId, status, status.fields());
+    }
+  }
 
   /**
    * Start to change a group's role.

@@ -108,7 +108,7 @@ final class EngineLoop {
     this.performer = performer;
     this.ioBarrier = ioBarrier;
     this.onFatal = onFatal;
-    this.published = new TimedView(engine.view(), clock.getAsLong());
+    this.published = new TimedView(engine.view(), engine.standbyDetails(), clock.getAsLong());
     this.thread = new Thread(this::run, "engine");
   }
 
@@ -269,7 +269,7 @@ final class EngineLoop {
     long start = System.nanoTime();
     isViewAwaited = false;
     long at = clock.getAsLong();
-    published = new TimedView(engine.view(), at);
+    published = new TimedView(engine.view(), engine.standbyDetails(), at);
     // With a thousand masters, building views at the full rate would dominate the work.
     long cost = System.nanoTime() - start;
     long rest = TimeUnit.NANOSECONDS.toMillis(VIEW_COST_FACTOR * cost);

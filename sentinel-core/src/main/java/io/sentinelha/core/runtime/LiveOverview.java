@@ -3,6 +3,7 @@ package io.sentinelha.core.runtime;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.StandbyDetails;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.core.engine.switchover.SwitchoverFacts;
@@ -14,6 +15,7 @@ import io.sentinelha.core.status.HealthReport;
 import io.sentinelha.core.status.Observations;
 import io.sentinelha.core.status.Overview;
 import io.sentinelha.core.status.Precheck;
+import io.sentinelha.core.status.health.HealthChecks;
 import io.sentinelha.core.status.health.SwitchoverObjections;
 import io.sentinelha.core.status.report.StatusJson;
 import io.sentinelha.core.whatif.Confirmations;
@@ -117,6 +119,11 @@ final class LiveOverview implements Overview, AutoCloseable {
   }
 
   @Override
+  public StandbyDetails standby(String name) {
+    return published.get().standby(name);
+  }
+
+  @Override
   public void refresh(String name) {
     if (hasInfoOlderThan(name, clock.getAsLong() - BALANCER_MILLIS)) {
       engine.accept(new Event.Refresh(name, FRESH_MILLIS));
@@ -164,6 +171,7 @@ final class LiveOverview implements Overview, AutoCloseable {
     Observations observed =
         process.observe(current, Map.of(), withAdvice).with(evidence(current, names));
     return HealthReport.of(current, select(current, names), seen.at(), observed)
+        .with(m -> HealthChecks.ofLink(current, m, seen.at(), observed, seen.standby(m.name())))
         .with(drift::findings)
         .with(process::rejectedHellos);
   }

@@ -139,6 +139,10 @@ public enum FindingCode {
       Section.STANDBY,
       "The link refuses to sync, because the source lacks data that the standby has.",
       "[Decide which site has the right data](second-site.md#if-the-source-loses-its-data)."),
+  STANDBY_TWO_PRIMARIES(
+      Section.STANDBY,
+      "Both sites take writes, as when a site returns after `standby promote`.",
+      "[Make the older site the standby](second-site.md#after-a-disaster)."),
   STANDBY_NO_LINK(
       Section.STANDBY,
       "The standby has no `standby-link`, or no proxy with a link reports to the supervisor.",

@@ -1,6 +1,7 @@
 package io.sentinelha.core.status;
 
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.StandbyDetails;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.whatif.Confirmations;
 import io.sentinelha.core.whatif.StopVerdict;
@@ -13,6 +14,11 @@ import java.util.concurrent.CompletableFuture;
 public interface Overview {
 
   SupervisorView view();
+
+  /** What the view lacks about a group with a link. */
+  default StandbyDetails standby(String name) {
+    return StandbyDetails.NONE;
+  }
 
   /** Requests INFO from a master's nodes, unless their last one is under a second old. */
   void refresh(String name);

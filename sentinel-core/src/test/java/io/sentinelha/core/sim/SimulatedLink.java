@@ -5,6 +5,7 @@ import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.quorum.standby.LinkPermit;
+import io.sentinelha.quorum.standby.Marks;
 import io.sentinelha.quorum.standby.ReplicationState;
 import io.sentinelha.quorum.standby.RoleReport;
 import io.sentinelha.quorum.standby.SourceServer;
@@ -29,7 +30,7 @@ final class SimulatedLink extends SimulatedHost {
   private static final long REPORT_VALID_MILLIS = 3_000;
   private static final long REPLICA_POLL_DELAY_MILLIS = 20;
 
-  private record Received(RoleReport report, long at) {}
+  private record Received(RoleReport report, Marks marks, long at) {}
 
   private record Request(Optional<Position> position, long at) {}
 
@@ -65,7 +66,10 @@ final class SimulatedLink extends SimulatedHost {
     for (SimulatedSupervisor supervisor : own.supervisors) {
       if (reaches(supervisor)) {
         RoleReport report = supervisor.master(own.name).standby().reportAt(supervisor.localNow());
-        reports.put(supervisor, new Received(report, world.scheduler.now()));
+        reports.put(
+            supervisor,
+            new Received(
+                report, supervisor.standbyDetails(own.name).marks(), world.scheduler.now()));
       }
     }
     reports.values().removeIf(r -> world.scheduler.now() - r.at >= REPORT_VALID_MILLIS);
@@ -133,6 +137,7 @@ final class SimulatedLink extends SimulatedHost {
     long now = world.scheduler.now();
     return LinkPermit.of(
         reports.values().stream().map(r -> r.report.agedBy(now - r.at)).toList(),
+        reports.values().stream().map(Received::marks).toList(),
         own.supervisors.size());
   }
 

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.ProxyState;
+import io.sentinelha.core.engine.StandbyDetails;
+import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.core.engine.WriteSafety;
@@ -20,6 +22,7 @@ import io.sentinelha.core.status.Finding;
 import io.sentinelha.core.status.HealthReport;
 import io.sentinelha.core.status.HealthVerdict;
 import io.sentinelha.core.status.Observations;
+import io.sentinelha.core.status.health.HealthChecks;
 import io.sentinelha.core.status.health.RoleChecks;
 import io.sentinelha.core.status.report.StatusJson;
 import io.sentinelha.core.whatif.Confirmations;
@@ -48,7 +51,10 @@ final class StandbyHealthTest {
   }
 
   private HealthReport report(SimulatedSite site) {
-    return HealthReport.of(first(site).view(), now());
+    SupervisorView view = first(site).view();
+    StandbyDetails details = first(site).standbyDetails(site.name);
+    return HealthReport.of(view, now())
+        .with(m -> HealthChecks.ofLink(view, m, now(), Observations.NONE, details));
   }
 
   private HealthVerdict health(SimulatedSite site) {
@@ -74,7 +80,8 @@ final class StandbyHealthTest {
     ProxyState.Status proxy = new ProxyState.Status(id, "10.0.3.9:6379", "", 0, 0, 0);
     first(standby).feed(new Event.ProxyReported(standby.name, proxy));
     first(standby)
-        .feed(new Event.LinkReported(standby.name, id, LinkStatus.of(fields).orElseThrow()));
+        .feed(
+            new Event.LinkReported(standby.name, id, LinkStatus.of(fields).orElseThrow(), fields));
     world.run(200);
   }
 

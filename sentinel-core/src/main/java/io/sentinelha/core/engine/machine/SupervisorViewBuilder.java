@@ -4,6 +4,7 @@ import io.sentinelha.core.engine.Eligibility;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.IgnoredHello;
 import io.sentinelha.core.engine.LeftAlone;
+import io.sentinelha.core.engine.StandbyDetails;
 import io.sentinelha.core.engine.StandbyView;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
@@ -91,6 +92,18 @@ record SupervisorViewBuilder(EngineContext ctx, MasterRegistry registry) {
         leftAlone(master),
         master.rememberedView,
         standby(master));
+  }
+
+  Map<String, StandbyDetails> standbyDetails() {
+    Map<String, StandbyDetails> details = new LinkedHashMap<>();
+    for (MonitoredMaster master : registry.masters()) {
+      if (master.mayBeStandby() || master.mode.wasGiven() || !master.mode.reports.isEmpty()) {
+        Map<String, Map<String, String>> reports = new LinkedHashMap<>(master.mode.reports);
+        reports.keySet().retainAll(master.proxies.registered.keySet());
+        details.put(master.name, new StandbyDetails(master.mode.marks, reports));
+      }
+    }
+    return details;
   }
 
   private StandbyView standby(MonitoredMaster master) {

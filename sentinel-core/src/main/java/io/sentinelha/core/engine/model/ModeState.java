@@ -3,6 +3,7 @@ package io.sentinelha.core.engine.model;
 import io.sentinelha.core.engine.SavedRole;
 import io.sentinelha.core.engine.StandbyView;
 import io.sentinelha.core.engine.context.EngineTime;
+import io.sentinelha.quorum.standby.Marks;
 import io.sentinelha.quorum.standby.ReceivedLog;
 import io.sentinelha.quorum.standby.RoleRecord;
 import java.util.LinkedHashMap;
@@ -25,15 +26,22 @@ public final class ModeState {
 
   public ReceivedLog received;
 
+  /** Change them through {@code ModeRecords.mark}, which saves them. */
+  public Marks marks;
+
   /** By the proxy's id. They are not saved: each proxy reports every second. */
   public final Map<String, StandbyView.Link> links = new LinkedHashMap<>();
+
+  /** All names and values of those reports. */
+  public final Map<String, Map<String, String>> reports = new LinkedHashMap<>();
 
   /** See {@link StandbyView#completeAt}. */
   public Optional<Long> completeAt = Optional.empty();
 
   ModeState(SavedRole saved) {
     this.record = saved.record();
-    this.received = ReceivedLog.restored(saved.histories());
+    this.received = ReceivedLog.restored(saved.received());
+    this.marks = saved.marks();
   }
 
   public boolean takesWrites() {
@@ -54,6 +62,6 @@ public final class ModeState {
   }
 
   SavedRole saved() {
-    return new SavedRole(record, received.histories());
+    return new SavedRole(record, received.histories()).with(marks);
   }
 }

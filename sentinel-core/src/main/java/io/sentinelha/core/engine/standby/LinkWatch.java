@@ -12,6 +12,7 @@ import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.ModeState;
 import io.sentinelha.core.engine.model.MonitoredMaster;
+import io.sentinelha.quorum.standby.Generations;
 import io.sentinelha.quorum.standby.GroupRole;
 import io.sentinelha.quorum.standby.ReceivedLog;
 import io.sentinelha.quorum.standby.ReplicationState;
@@ -91,14 +92,18 @@ public record LinkWatch(EngineContext ctx, MonitoredMaster master) {
   public void reported(Event.LinkReported event) {
     ModeState mode = master.mode;
     mode.links.keySet().retainAll(master.proxies.registered.keySet());
+    mode.reports.keySet().retainAll(mode.links.keySet());
     if (master.proxies.registered.containsKey(event.proxyId())) {
       mode.links.put(
           event.proxyId(), new StandbyView.Link(event.proxyId(), event.status(), ctx.now));
+      mode.reports.put(event.proxyId(), event.fields());
     }
     if (event.status().lagMillis() >= 0) {
       long at = ctx.now - event.status().lagMillis();
       mode.completeAt = Optional.of(Math.max(at, mode.completeAt.orElse(at)));
     }
+    new ModeRecords(ctx, master)
+        .mark(new Generations(mode.marks, mode.record.chosen()).seeing(event.fields()));
     master.viewChanged();
   }
 }

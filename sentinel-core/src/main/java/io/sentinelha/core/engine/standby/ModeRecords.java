@@ -12,7 +12,9 @@ import io.sentinelha.core.engine.model.ModeState;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.PeerState;
 import io.sentinelha.quorum.Epoch;
+import io.sentinelha.quorum.standby.Generations;
 import io.sentinelha.quorum.standby.GroupRole;
+import io.sentinelha.quorum.standby.Marks;
 import io.sentinelha.quorum.standby.ReceivedLog;
 import io.sentinelha.quorum.standby.RoleRecord;
 import java.util.List;
@@ -31,6 +33,7 @@ public record ModeRecords(EngineContext ctx, MonitoredMaster master) {
     }
     mode.record = after;
     mode.changedAt = ctx.now;
+    mark(new Generations(mode.marks, before.chosen()).after(after.chosen()));
     if (after.chosen().since() != before.chosen().since()) {
       mode.received = ReceivedLog.EMPTY; // The new command may name another source.
     }
@@ -47,6 +50,14 @@ public record ModeRecords(EngineContext ctx, MonitoredMaster master) {
     master.nodes().forEach(node -> node.guardPoll.readAgain());
     master.reassess();
     master.scheduleEvaluation();
+  }
+
+  /** Replaces this supervisor's marks, and saves them. Its peers keep their own. */
+  void mark(Marks marks) {
+    if (!marks.equals(master.mode.marks)) {
+      master.mode.marks = marks;
+      master.scheduleSave();
+    }
   }
 
   private void announce(GroupRole chosen) {

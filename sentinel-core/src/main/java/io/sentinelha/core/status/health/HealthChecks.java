@@ -1,5 +1,6 @@
 package io.sentinelha.core.status.health;
 
+import io.sentinelha.core.engine.StandbyDetails;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.core.status.Finding;
@@ -18,6 +19,21 @@ public final class HealthChecks {
   public static HealthVerdict ofGroup(
       SupervisorView view, PrimaryView master, long now, Observations observed) {
     return of(new MasterFacts(view, master, now, observed));
+  }
+
+  /** The findings about a group with a link that need more than the view. */
+  public static List<Finding> ofLink(
+      SupervisorView view,
+      PrimaryView master,
+      long now,
+      Observations observed,
+      StandbyDetails details) {
+    List<Finding> found = new ArrayList<>();
+    if (!details.equals(StandbyDetails.NONE)) {
+      MasterFacts facts = new MasterFacts(view, master, now, observed);
+      TwoPrimaries.of(facts, details).ifPresent(found::add);
+    }
+    return found;
   }
 
   static HealthVerdict of(MasterFacts facts) {

@@ -1,0 +1,73 @@
+package io.sentinelha.quorum.standby;
+
+import io.sentinelha.quorum.view.Position;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * Named numbers that a supervisor saves with its group's role, and tells the proxies. Each rule
+ * reads its own through a type of its own, and ignores the others.
+ *
+ * @param values the oldest first. A name has letters, digits and at least one underscore, which no
+ *     replication ID has. A number is not negative
+ */
+public record Marks(Map<String, Long> values) {
+
+  public static final Marks NONE = new Marks(Map.of());
+
+  public Marks {
+    values = Collections.unmodifiableMap(new LinkedHashMap<>(values));
+  }
+
+  public OptionalLong get(String name) {
+    Long value = values.get(name);
+    return value == null ? OptionalLong.empty() : OptionalLong.of(value);
+  }
+
+  /** Throws for a mark that could not be read back from the state file. */
+  public Marks with(String name, long value) {
+    if (!(name + ":" + value).matches("\\w*_\\w*:\\d{1,18}")) {
+      throw new IllegalArgumentException("not a valid mark: " + name + ":" + value);
+    }
+    Map<String, Long> all = new LinkedHashMap<>(values);
+    all.put(name, value);
+    return new Marks(all);
+  }
+
+  /** Without the marks whose names begin like this. */
+  public Marks without(String prefix) {
+    Map<String, Long> rest = new LinkedHashMap<>(values);
+    rest.keySet().removeIf(name -> name.startsWith(prefix));
+    return new Marks(rest);
+  }
+
+  /** As entries of a list that also has replication IDs. */
+  public List<Position> entries() {
+    return values.entrySet().stream().map(e -> new Position(e.getKey(), e.getValue())).toList();
+  }
+
+  /** The marks in such a list. */
+  public static Marks among(List<Position> entries) {
+    Map<String, Long> values = new LinkedHashMap<>();
+    entries.stream().filter(Marks::isMark).forEach(e -> values.put(e.history(), e.offset()));
+    return new Marks(values);
+  }
+
+  public static boolean isMark(Position entry) {
+    return entry.history().contains("_");
+  }
+
+  /** Parses the output of {@link #toString}; empty for anything else. */
+  public static Optional<Marks> parse(String text) {
+    return StandbyData.parse(text).map(Marks::among);
+  }
+
+  @Override
+  public String toString() {
+    return StandbyData.format(entries());
+  }
+}
