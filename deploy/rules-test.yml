@@ -432,3 +432,17 @@ tests:
           - labels: 'ALERTS{alertname="SentinelSourceStopped", alertstate="firing", severity="warning", job="sentinel", master_name="m"}'
             value: 1
       - { eval_time: 68m, expr: *firing }
+  - name: a proxy of a lossless group does not wait, and another group is only unverified
+    interval: 1m
+    input_series:
+      - { series: 'sentinelha_master_findings{job="sentinel", instance="a", master_name="m", code="lossless-no-wait", severity="warning"}', values: '1x9 stale' }
+      - { series: 'sentinelha_lossless_state{job="sentinel", instance="a", master_name="m", state="not-in-effect"}', values: '1x9 stale' }
+      - { series: 'sentinelha_master_writable{job="sentinel", instance="a", master_name="n"}', values: '1x15' }
+      - { series: 'sentinelha_lossless_state{job="sentinel", instance="a", master_name="n", state="unverified"}', values: '1x15' }
+    promql_expr_test:
+      - eval_time: 8m
+        expr: *firing
+        exp_samples:
+          - labels: 'ALERTS{alertname="SentinelNotLossless", alertstate="firing", severity="warning", job="sentinel", master_name="m"}'
+            value: 1
+      - { eval_time: 12m, expr: *firing }

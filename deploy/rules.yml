@@ -173,6 +173,17 @@ groups:
         annotations:
           summary: "A replica of {{ $labels.master_name }} is down. Run: sentinel status"
           runbook_url: "file:///opt/sentinel-ha/docs/when-something-breaks.md#the-group-is-degraded"
+      # A replica that is down also ends the guarantee, but has the alert above.
+      - alert: SentinelNotLossless
+        expr: >-
+          master:sentinelha_alert_labels:group * on (job, master_name, replica) group_left () (
+          group by (job, master_name) (sentinelha_lossless_state{state="not-in-effect"})
+          unless on (job, master_name) ALERTS{alertname="SentinelReplicaDown"})
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.master_name }} should be lossless, but can lose acknowledged writes. Run: sentinel status"
+          runbook_url: "file:///opt/sentinel-ha/docs/when-something-breaks.md#the-group-is-degraded"
       - alert: SentinelReplicaLagging
         expr: >-
           master:sentinelha_alert_labels:group * on (job, master_name, replica) group_left () (
@@ -247,7 +258,7 @@ groups:
         expr: >-
           master:sentinelha_alert_labels:group * on (job, master_name, replica) group_left () (
           group by (job, master_name) (
-          (sentinelha_master_findings{code!~"paused|setting-drift|acl-users|standby-.*|source-stopped|supervisor-.*"}
+          (sentinelha_master_findings{code!~"paused|setting-drift|acl-users|lossless-.*|standby-.*|source-stopped|supervisor-.*"}
           or (sentinelha_master_findings{code=~"supervisor-.*"}
           unless on (job) ALERTS{alertname=~"SentinelSupervisorDown|SentinelCannotVote"}))
           unless on (job, master_name, code)
@@ -262,7 +273,7 @@ groups:
           runbook_url: "file:///opt/sentinel-ha/docs/when-something-breaks.md#the-group-is-degraded"
       - alert: SentinelDegraded
         expr: >-
-          group by (job) (job:sentinelha_supervisor_findings:count{code!~"paused|setting-drift|acl-users|standby-.*|source-stopped"})
+          group by (job) (job:sentinelha_supervisor_findings:count{code!~"paused|setting-drift|acl-users|lossless-.*|standby-.*|source-stopped"})
           unless on (job) (job:sentinelha_no_quorum:count
           or ALERTS{alertname=~"SentinelSupervisorDown|SentinelCannotVote|SentinelSupervisorProblem"})
         for: 5m

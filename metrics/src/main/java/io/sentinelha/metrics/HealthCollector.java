@@ -7,6 +7,7 @@ import io.sentinelha.core.engine.StandbyView;
 import io.sentinelha.core.status.Finding;
 import io.sentinelha.core.status.HealthReport;
 import io.sentinelha.core.status.HealthVerdict;
+import io.sentinelha.core.status.LosslessState;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +41,10 @@ record HealthCollector(Supplier<HealthReport> source) implements MultiCollector 
     Gauges.Family lagBytes =
         gauges.named(
             "sentinelha_standby_lag_bytes", "How far a standby's head is behind its source");
+    Gauges.Family lossless =
+        gauges.named(
+            "sentinelha_lossless_state",
+            "1 in a lossless group; the label is in-effect, unverified or not-in-effect");
     HealthReport report = source.get();
     count(own, Labels.EMPTY, report.own());
     for (HealthVerdict verdict : report.masters()) {
@@ -56,6 +61,8 @@ record HealthCollector(Supplier<HealthReport> source) implements MultiCollector 
         standby.lagBytes().ifPresent(bytes -> lagBytes.add((double) bytes, name));
       }
       possible.add(verdict.isFailoverPossible() ? 1 : 0, name);
+      LosslessState.of(verdict)
+          .ifPresent(state -> lossless.add(1, name.add("state", state.wireName())));
       count(ofMasters, name, verdict.findings());
     }
     return gauges.build();

@@ -42,6 +42,7 @@ record ConfigReload(
           "timeout",
           "tcp-keepalive",
           "shutdown-timeout",
+          "wait-replicas",
           "wait-timeout");
   private static final Set<String> FIXED_TLS =
       Set.of("tls-port", "tls-replica-port", "tls-standby-port", "tls-replication");
@@ -101,7 +102,10 @@ record ConfigReload(
       if (current == null || current.get().equals(setting.get())) {
         continue;
       }
-      if (RELOADABLE.contains(name)
+      if (name.equals("wait-replicas") && forwards(running)) {
+        needRestart.add(
+            name); // The two exclude each other, and only a restart ends the forwarding.
+      } else if (RELOADABLE.contains(name)
           || (name.matches("(source-)?tls-.*") && !FIXED_TLS.contains(name))) {
         changes.put(name, setting.get());
       } else {
@@ -114,5 +118,10 @@ record ConfigReload(
       throw new IllegalStateException(e.name() + " was valid when it was read", e);
     }
     applied.addAll(changes.keySet());
+  }
+
+  private static boolean forwards(Settings section) {
+    Setting forward = section.find("source-forward");
+    return forward != null && forward.get().equals("yes");
   }
 }

@@ -50,15 +50,19 @@ final class ConfirmationRounds {
     return OptionalLong.of(Math.max(1, millis)); // For WAIT, 0 means forever.
   }
 
-  void finish(long now, Outcome outcome) {
+  /** Returns whether a write has failed. */
+  boolean finish(long now, Outcome outcome) {
+    boolean hasFailed = false;
     List<Waiter> done = running;
     running = List.of();
     for (Waiter waiter : done) {
       if (outcome == Outcome.TIMED_OUT && now < waiter.deadline) {
         next.add(waiter);
       } else {
+        hasFailed |= outcome != Outcome.CONFIRMED;
         waiter.then.accept(outcome == Outcome.CONFIRMED);
       }
     }
+    return hasFailed;
   }
 }

@@ -120,4 +120,10 @@ final class MasterSection {
   List<String> serverLogin() {
     return ServerDirectives.login(masterUser, masterAuth);
   }
+
+  /** The user of that login, with one character per byte. */
+  String serverUser() {
+    List<String> login = serverLogin();
+    return login.size() > 2 ? login.get(1) : "default";
+  }
 }

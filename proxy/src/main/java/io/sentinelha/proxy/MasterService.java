@@ -16,6 +16,7 @@ import io.sentinelha.proxy.session.ScriptRegistry;
 import io.sentinelha.proxy.session.SessionEffects.Incident;
 import io.sentinelha.proxy.session.SessionLimits;
 import io.sentinelha.resp.lines.ConfigTokens;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -53,6 +54,7 @@ final class MasterService {
   /** Empty without a source. */
   final Optional<StandbyLink> link;
 
+  final ServerProblems problems = new ServerProblems();
   final AtomicInteger clients = new AtomicInteger();
   final LongAdder requests = new LongAdder();
   final Map<EventLoop, SessionGroup> groups = new HashMap<>();
@@ -256,6 +258,17 @@ final class MasterService {
         Integer.toString(clients.get()),
         Long.toString(quietUnder(supervisor)),
         Long.toString(Math.max(0, routes.epoch)));
+  }
+
+  /** The fields of SENTINEL PROXY HEALTH. */
+  List<String> health() {
+    boolean waits = groups.values().stream().allMatch(SessionGroup::confirmsAllWrites);
+    List<String> fields = new ArrayList<>(problems.fields());
+    fields.addAll(
+        List.of("wait-replicas", Long.toString(waits ? section.waitReplicas.value() : 0)));
+    fields.addAll(List.of("user", section.serverUser()));
+    fields.addAll(List.of("host", master.map(probes::get).map(ServerProbe::localHost).orElse("")));
+    return fields;
   }
 
   void unblock(Backend server, long clientId, Consumer<Boolean> accepted) {

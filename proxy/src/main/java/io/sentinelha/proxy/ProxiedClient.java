@@ -164,6 +164,11 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements Sessio
         && session.isFreeToMove();
   }
 
+  boolean hasOutdatedConnection(boolean waits) {
+    ServerConnection current = upstream.connection();
+    return current != null && current.isOutdated(waits);
+  }
+
   void leave() {
     session.leave();
     settle();

@@ -2,6 +2,7 @@ package io.sentinelha.proxy;
 
 import io.netty.channel.EventLoop;
 import io.sentinelha.proxy.ConfirmationRounds.Outcome;
+import io.sentinelha.proxy.ServerProblems.Kind;
 import io.sentinelha.proxy.net.AdminConnection;
 import io.sentinelha.proxy.net.Channels;
 import io.sentinelha.proxy.routing.Backend;
@@ -29,6 +30,7 @@ final class ReplicationBarrier implements AdminConnection.Listener {
 
   private final MasterSection section;
   private final ConnectFailures connectFailures;
+  private final ServerProblems problems;
   private final Backend backend;
   private final AdminConnection connection;
   private final Runnable changed;
@@ -36,6 +38,7 @@ final class ReplicationBarrier implements AdminConnection.Listener {
   private final LongSupplier clock;
   private final ConfirmationRounds rounds = new ConfirmationRounds();
   private List<String> login = List.of();
+  private boolean isLoginRefused;
   private boolean wasOpen;
   private boolean closed;
   private long keepaliveAt;
@@ -55,6 +58,7 @@ final class ReplicationBarrier implements AdminConnection.Listener {
       Runnable changed) {
     this.section = service.section;
     this.connectFailures = service.connectFailures;
+    this.problems = service.problems;
     this.backend = backend;
     this.clock = resources::nowMillis;
     this.refused = refused;
@@ -94,10 +98,10 @@ final class ReplicationBarrier implements AdminConnection.Listener {
   }
 
   private void logIn() {
-    if (connection.isOpen() && !login.equals(section.serverLogin())) {
+    if (connection.isOpen() && (isLoginRefused || !login.equals(section.serverLogin()))) {
       login = section.serverLogin();
       if (!login.isEmpty()) {
-        connection.call(login, this::isAccepted);
+        connection.call(login, reply -> isLoginRefused = !isAccepted("AUTH", reply));
       }
     }
   }
@@ -125,11 +129,12 @@ final class ReplicationBarrier implements AdminConnection.Listener {
     boolean[] published = {false};
     connection.write(
         List.of("PUBLISH", ProxySession.BARRIER_CHANNEL, ""),
-        reply -> published[0] = isAccepted(reply));
+        reply -> published[0] = isAccepted("PUBLISH", reply));
     connection.call(
         List.of("WAIT", Long.toString(needed), Long.toString(millis.getAsLong())),
         reply -> {
-          if (isAccepted(reply) && published[0] && reply instanceof RespValue.Int count) {
+          if (isAccepted("WAIT", reply) && published[0] && reply instanceof RespValue.Int count) {
+            problems.end(this, Kind.CONFIRMATION_REFUSED);
             finish(count.value() >= needed ? Outcome.CONFIRMED : Outcome.TIMED_OUT);
           } else {
             finish(Outcome.FAILED);
@@ -137,8 +142,12 @@ final class ReplicationBarrier implements AdminConnection.Listener {
         });
   }
 
-  private boolean isAccepted(RespValue reply) {
+  private boolean isAccepted(String command, RespValue reply) {
     if (reply instanceof RespValue.ErrorReply error) {
+      // Other errors, such as those of a master that is busy or demoted, are not the proxy's fault.
+      if (error.message().matches("(?s)(NOAUTH|NOPERM|ERR unknown command).*")) {
+        problems.begin(this, Kind.CONFIRMATION_REFUSED, error.code() + " for " + command);
+      }
       refused.warn(
           "Cannot confirm writes to {}: the master answers AUTH, PUBLISH or WAIT with {}. Check"
               + " masteruser and masterauth",
@@ -150,7 +159,12 @@ final class ReplicationBarrier implements AdminConnection.Listener {
   }
 
   private void finish(Outcome outcome) {
-    rounds.finish(clock.getAsLong(), outcome);
+    boolean hasFailed = rounds.finish(clock.getAsLong(), outcome);
+    if (outcome == Outcome.CONFIRMED) {
+      problems.end(this, Kind.UNCONFIRMED);
+    } else if (hasFailed && outcome == Outcome.TIMED_OUT && !closed) {
+      problems.begin(this, Kind.UNCONFIRMED, "too few replicas answer within wait-timeout");
+    }
     flush();
   }
 
@@ -164,6 +178,10 @@ final class ReplicationBarrier implements AdminConnection.Listener {
       keepaliveAt = now + KEEPALIVE_MILLIS;
       logIn();
       connection.call(List.of("PING"), reply -> {});
+      if (problems.has(this, Kind.CONFIRMATION_REFUSED) || problems.has(this, Kind.UNCONFIRMED)) {
+        confirm(false, confirmed -> {}); // The report must end even if no client writes again.
+        flush();
+      }
     }
   }
 
@@ -178,6 +196,7 @@ final class ReplicationBarrier implements AdminConnection.Listener {
 
   void close() {
     closed = true;
+    problems.endAll(this);
     connection.close();
     finish(Outcome.FAILED);
   }

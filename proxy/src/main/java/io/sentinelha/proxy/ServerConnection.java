@@ -130,6 +130,11 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Ups
     }
   }
 
+  /** Whether it was opened before a reload turned wait-replicas on or off. */
+  boolean isOutdated(boolean waits) {
+    return toMaster && !scanOnly && waits != (barrier != null);
+  }
+
   private void onAttemptEnded() {
     if (stage != Stage.CONNECTING) {
       return;

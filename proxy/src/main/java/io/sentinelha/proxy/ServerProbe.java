@@ -1,5 +1,6 @@
 package io.sentinelha.proxy;
 
+import io.sentinelha.proxy.ServerProblems.Kind;
 import io.sentinelha.proxy.net.AdminConnection;
 import io.sentinelha.proxy.routing.Backend;
 import io.sentinelha.proxy.routing.HostPort;
@@ -36,6 +37,11 @@ final class ServerProbe implements AdminConnection.Listener {
   /** Clients are waiting for the master, so it is asked at every tick. */
   private static final long AWAITED_MILLIS = 10;
 
+  private static final long LOGIN_RETRY_MILLIS = 1_000;
+
+  /** A shorter gap may be a restart of the master, which the supervisors notice themselves. */
+  private static final long UNREACHABLE_MILLIS = 3_000;
+
   private final ProxyResources resources;
   private final MasterService service;
   private final HostPort address;
@@ -54,11 +60,15 @@ final class ServerProbe implements AdminConnection.Listener {
   private boolean readOnly;
   private boolean probing;
   private long dueAt;
+  private long loginRetryAt;
+  private long reachedAt;
+  private String loginRefusal = "";
 
   ServerProbe(ProxyResources resources, MasterService service, HostPort address, boolean isMaster) {
     this.resources = resources;
     this.service = service;
     this.address = address;
+    this.reachedAt = resources.nowMillis();
     this.isMaster = isMaster;
     this.isSource = service.isSource(address);
     this.scripts = new ServerScripts(resources, service, isMaster);
@@ -88,6 +98,9 @@ final class ServerProbe implements AdminConnection.Listener {
     if (connection != null && backend != null && !login.equals(service.login(isSource))) {
       described = null;
       scripts.loadAgain();
+      logIn();
+    }
+    if (backend != null && !loginRefusal.isEmpty() && now >= loginRetryAt) {
       logIn();
     }
     scripts.tick();
@@ -123,9 +136,43 @@ final class ServerProbe implements AdminConnection.Listener {
 
   private void logIn() {
     login = service.login(isSource);
-    if (!login.isEmpty()) {
-      call(login, reply -> {});
+    loginRetryAt = resources.nowMillis() + LOGIN_RETRY_MILLIS;
+    if (login.isEmpty()) {
+      loginRefusal = "";
+    } else {
+      call(login, this::onLogin);
     }
+  }
+
+  private void onLogin(RespValue reply) {
+    String refusal = refusal("AUTH", reply);
+    if (refusal.isEmpty() && !loginRefusal.isEmpty()) {
+      described = null;
+      scripts.loadAgain();
+    }
+    loginRefusal = refusal;
+  }
+
+  /** Empty unless the reply denies access. */
+  private static String refusal(String command, RespValue reply) {
+    return reply instanceof RespValue.ErrorReply error
+            && List.of("NOAUTH", "NOPERM", "WRONGPASS").contains(error.code())
+        ? error.code() + " for " + command
+        : "";
+  }
+
+  /** An empty reason ends the problem. Those of a standby's source are in the link's report. */
+  private void setProblem(Kind kind, String reason) {
+    if (isMaster && !isSource && !reason.isEmpty()) {
+      service.problems.begin(this, kind, reason);
+    } else {
+      service.problems.end(this, kind);
+    }
+  }
+
+  /** The IP address from which the proxy reaches this server; empty without a connection. */
+  String localHost() {
+    return connection != null && connection.isOpen() ? connection.localHost() : "";
   }
 
   private void probe(Backend server) {
@@ -167,6 +214,9 @@ final class ServerProbe implements AdminConnection.Listener {
   }
 
   private void report(Backend server, boolean ready, RespValue reply) {
+    reachedAt = resources.nowMillis();
+    setProblem(Kind.UNREACHABLE, "");
+    setProblem(Kind.LOGIN_REFUSED, loginRefusal.isEmpty() ? refusal("INFO", reply) : loginRefusal);
     Map<String, String> info = RespClient.info(reply);
     boolean isReplica = info.getOrDefault("role", "").equals("slave");
     String offset = info.getOrDefault(isReplica ? "slave_repl_offset" : "master_repl_offset", "");
@@ -247,8 +297,7 @@ final class ServerProbe implements AdminConnection.Listener {
   }
 
   private void warnIfRefused(String command, RespValue reply) {
-    if (reply instanceof RespValue.ErrorReply error
-        && List.of("NOAUTH", "NOPERM", "WRONGPASS").contains(error.code())) {
+    if (reply instanceof RespValue.ErrorReply error && !refusal(command, reply).isEmpty()) {
       refused.warn(
           "Server {} answers the proxy's own {} with {}. Without it, scripts are lost in a switch"
               + " and replicas are not used: check {}",
@@ -271,6 +320,9 @@ final class ServerProbe implements AdminConnection.Listener {
       inquiries.answerAll(LinkLoss.CRASH);
     }
     disconnect();
+    if (resources.nowMillis() - reachedAt >= UNREACHABLE_MILLIS) {
+      setProblem(Kind.UNREACHABLE, reason);
+    }
     connection = null;
     backend = null;
     probing = false;
@@ -285,6 +337,7 @@ final class ServerProbe implements AdminConnection.Listener {
   }
 
   private void disconnect() {
+    service.problems.endAll(this);
     unblocking.forEach(accepted -> accepted.accept(false));
     unblocking.clear();
     scripts.reset();

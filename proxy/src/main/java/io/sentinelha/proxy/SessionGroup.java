@@ -56,6 +56,9 @@ final class SessionGroup {
   private boolean quietDue;
   private boolean stopping;
 
+  /** Whether a connection to the master may lack a barrier. */
+  private volatile boolean hasUngated;
+
   SessionGroup(ProxyResources resources, MasterService service, EventLoop loop) {
     this.resources = resources;
     this.service = service;
@@ -137,6 +140,7 @@ final class SessionGroup {
   /** The master's barrier, which may still be connecting; null if writes need no confirmation. */
   @Nullable ReplicationBarrier barrier(Backend master) {
     if (service.section.waitReplicas.value() == 0) {
+      hasUngated = true;
       return null;
     }
     ReplicationBarrier barrier = barriers.get(master);
@@ -216,7 +220,34 @@ final class SessionGroup {
     List.copyOf(ticking).forEach(ProxiedClient::tick);
   }
 
+  /** May be called on any thread. */
+  boolean confirmsAllWrites() {
+    return !hasUngated;
+  }
+
+  /**
+   * After a reload of wait-replicas, clients get new connections to the master. If it was turned
+   * off, that only saves time, so it waits until a client would not notice.
+   */
+  private void followWaitReplicas() {
+    boolean waits = service.section.waitReplicas.value() > 0;
+    if (routes.master().held() || (waits ? !hasUngated : barriers.isEmpty())) {
+      return;
+    }
+    List<ProxiedClient> outdated =
+        clients.stream().filter(client -> client.hasOutdatedConnection(waits)).toList();
+    outdated.stream()
+        .filter(client -> waits || client.session.isFreeToMove())
+        .forEach(ProxiedClient::leave);
+    if (outdated.isEmpty() && waits) {
+      hasUngated = false;
+    } else if (outdated.isEmpty()) {
+      List.copyOf(barriers.values()).forEach(ReplicationBarrier::close);
+    }
+  }
+
   private void everySecond() {
+    followWaitReplicas();
     balancer
         .surplus(replicas)
         .ifPresent(

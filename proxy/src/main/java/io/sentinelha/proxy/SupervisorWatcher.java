@@ -147,12 +147,23 @@ final class SupervisorWatcher implements AdminConnection.Listener {
     }
     asking = true;
     if (registers) {
+      reportHealth();
       List<String> report = new ArrayList<>(List.of("SENTINEL", "PROXY", "REPORT", name));
       report.addAll(service.reportFor(address, connection.localHost()));
       long askedAt = resources.nowMillis();
       call(report, reply -> onReport(reply, askedAt));
     } else {
       askWithoutRegistering();
+    }
+  }
+
+  /** It precedes the registration, which is thus never without it. Earlier releases refuse it. */
+  private void reportHealth() {
+    List<String> report =
+        new ArrayList<>(List.of("SENTINEL", "PROXY", "HEALTH", name, resources.id));
+    report.addAll(service.health());
+    if (connection != null) {
+      connection.write(report, reply -> {});
     }
   }
 

@@ -155,6 +155,19 @@ public final class Machine implements AutoCloseable {
     processes.put(service, ChildProcess.start(directory, inside(commandOf(service))));
   }
 
+  /** Kills Redis, and starts it in the role that the installed start hook prints. */
+  public void startRedisWithHook() throws IOException {
+    kill(Service.REDIS);
+    String script =
+        """
+        hook=$(grep -o 'hook start [^)]*' /etc/systemd/system/redis-server.service.d/*.conf) &&
+          role=$(eval '"$0"' "$hook") && exec redis-server /etc/redis/redis.conf --$role
+        """;
+    processes.put(
+        Service.REDIS,
+        ChildProcess.start(directory, inside(List.of("sh", "-c", script, Product.launcher()))));
+  }
+
   private static List<String> commandOf(Service service) throws IOException {
     if (service == Service.REDIS) {
       return List.of("redis-server", "/etc/redis/redis.conf");

@@ -51,7 +51,7 @@ public record GroupStatus(
   }
 
   /** The supervisor's verdict on the group. */
-  public record Health(boolean writable) {}
+  public record Health(boolean writable, String lossless) {}
 
   /**
    * A data node.

@@ -85,10 +85,12 @@ final class Diagnosis {
   private void merge(String name, List<SupervisorMasterView> views, boolean haveAllAnswered) {
     // Replies are newer than the hellos in which a supervisor sees a disagreement.
     boolean isCompared = haveAllAnswered || difference(views, GroupStatus::address).isPresent();
+    List<GroupStatus> reports = views.stream().map(SupervisorMasterView::master).toList();
     Map<String, Map<String, DiagnosticFinding>> byKey = new LinkedHashMap<>();
     for (SupervisorMasterView view : views) {
       for (ReportedFinding finding : view.master().findings()) {
         if (isExplainedByItsSubject(finding, views)
+            || LosslessLine.isVerified(finding, reports)
             || (isCompared && finding.is(FindingCode.DISAGREEMENT))) {
           continue;
         }

@@ -58,10 +58,13 @@ public final class DoctorCommand extends ClientCommand {
   @Override
   public Integer call() {
     GroupStatusReplies survey = GroupStatusReplies.of(target, filter.get());
-    List<DiagnosticFinding> checked = precheck(survey);
+    List<DiagnosticFinding> checked =
+        Stream.concat(
+                Diagnosis.of(survey, RemedyConnection.of(spec)).stream(), precheck(survey).stream())
+            .toList();
     List<DiagnosticFinding> notes = checked.stream().filter(DiagnosticFinding::isNote).toList();
     List<DiagnosticFinding> problems =
-        Stream.concat(Diagnosis.of(survey, RemedyConnection.of(spec)).stream(), checked.stream())
+        checked.stream()
             .filter(finding -> !finding.isNote())
             .sorted(DiagnosticFinding.WORST_FIRST)
             .toList();

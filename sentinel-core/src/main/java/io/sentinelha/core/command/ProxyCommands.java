@@ -6,6 +6,9 @@ import io.sentinelha.core.engine.StandbyDetails;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.core.engine.TextValidator;
+import io.sentinelha.core.status.Overview;
+import io.sentinelha.core.status.ProxyHealth;
 import io.sentinelha.quorum.standby.LinkStatus;
 import io.sentinelha.quorum.standby.RoleRecord;
 import io.sentinelha.resp.Args;
@@ -25,11 +28,13 @@ record ProxyCommands(
     Supplier<SupervisorView> view,
     Function<String, StandbyDetails> standbys,
     LongSupplier clock,
-    EngineGateway engine) {
+    EngineGateway engine,
+    Overview overview) {
   private static final Pattern TOKEN = Pattern.compile("[!-~]{1,300}");
   private static final Pattern ZONE = Pattern.compile("\\P{Cntrl}{0,300}");
   private static final Pattern TEXT = Pattern.compile("\\P{Cntrl}{0,2000}");
   private static final int MAX_LINK_ARGUMENTS = 101;
+  private static final int MAX_REASON_LENGTH = 200;
   private static final Pattern NUMBER = Pattern.compile("\\d{1,18}");
 
   void handle(CommandCall call) {
@@ -49,6 +54,11 @@ record ProxyCommands(
         && args.count() % 2 == 1
         && args.count() <= MAX_LINK_ARGUMENTS) {
       engine.post(link(master, args));
+      call.reply().ok();
+    } else if (action.equals("health")
+        && args.count() % 2 == 1
+        && args.count() <= MAX_LINK_ARGUMENTS) {
+      overview.onProxyHealth(master.name(), checked(args, 4, TOKEN), health(args));
       call.reply().ok();
     } else if (action.equals("list") && args.count() == 4) {
       writeList(call.reply(), master.proxies());
@@ -74,6 +84,18 @@ record ProxyCommands(
     }
     LinkStatus status = LinkStatus.of(fields).orElseThrow(() -> CommandError.SYNTAX);
     return new Event.LinkReported(master.name(), checked(args, 4, TOKEN), status, fields);
+  }
+
+  /** A reason may quote any error, and must not make the whole report invalid. */
+  private static ProxyHealth health(Args args) {
+    Map<String, String> fields = new LinkedHashMap<>();
+    for (int i = 5; i < args.count(); i += 2) {
+      String value = args.text(i + 1);
+      fields.put(
+          args.text(i),
+          TextValidator.visible(value.substring(0, Math.min(value.length(), MAX_REASON_LENGTH))));
+    }
+    return ProxyHealth.of(fields).orElseThrow(() -> CommandError.SYNTAX);
   }
 
   private static String checked(Args args, int index, Pattern allowed) {

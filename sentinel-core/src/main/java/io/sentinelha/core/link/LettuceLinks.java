@@ -159,6 +159,12 @@ public final class LettuceLinks implements AutoCloseable {
     return resolver.failures();
   }
 
+  /** Empty while the link has no connection for commands. */
+  public Optional<Endpoint> addressOf(LinkId link) {
+    return Optional.ofNullable(connections.get(new Key(link, ChannelKind.COMMAND)))
+        .map(connection -> connection.effect().address());
+  }
+
   public void open(Effect.Open effect) {
     Key key = new Key(effect.link(), effect.kind());
     Credentials credentials = credentials(effect);

@@ -15,6 +15,7 @@ import io.sentinelha.core.status.HealthReport;
 import io.sentinelha.core.status.Observations;
 import io.sentinelha.core.status.Overview;
 import io.sentinelha.core.status.Precheck;
+import io.sentinelha.core.status.ProxyHealth;
 import io.sentinelha.core.status.health.HealthChecks;
 import io.sentinelha.core.status.health.SwitchoverObjections;
 import io.sentinelha.core.status.report.StatusJson;
@@ -81,6 +82,7 @@ final class LiveOverview implements Overview, AutoCloseable {
   private final Supplier<NodeProbe> probe;
   private final HealthProbe healthProbe;
   private final DriftProbe drift;
+  final WritePathProbe writePath;
   private final AtomicLong sweepsUntil = new AtomicLong();
   private final OffsetSampler offsets = new OffsetSampler();
 
@@ -111,6 +113,8 @@ final class LiveOverview implements Overview, AutoCloseable {
     this.healthProbe = new HealthProbe(probe, clock);
     this.drift = new DriftProbe(probe, clock);
     this.probe = probe;
+    this.writePath =
+        new WritePathProbe(this::view, (node, words) -> probe.get().request(node, words), clock);
   }
 
   @Override
@@ -121,6 +125,11 @@ final class LiveOverview implements Overview, AutoCloseable {
   @Override
   public StandbyDetails standby(String name) {
     return published.get().standby(name);
+  }
+
+  @Override
+  public void onProxyHealth(String name, String id, ProxyHealth health) {
+    writePath.onReport(name, id, health);
   }
 
   @Override
@@ -139,6 +148,7 @@ final class LiveOverview implements Overview, AutoCloseable {
             StatusJson.of(
                 health(names, LONGEST_WAIT_MILLIS, true),
                 evidence(view(), names),
+                writePath::proxies,
                 process.version(),
                 System.currentTimeMillis()));
   }
@@ -161,6 +171,7 @@ final class LiveOverview implements Overview, AutoCloseable {
                 select(view(), names),
                 withAdvice ? maxAge : SCRAPED_DRIFT_MILLIS,
                 () -> process.observe(view(), Map.of(), false)),
+            writePath.refresh(select(view(), names), withAdvice ? maxAge : SCRAPED_DRIFT_MILLIS),
             healthProbe.readMinReplicas(select(view(), names), maxAge),
             healthProbe.resolveMasters(withAdvice ? select(view(), names) : List.of()),
             healthProbe.recheck(process.refusals(), maxAge))
@@ -173,6 +184,7 @@ final class LiveOverview implements Overview, AutoCloseable {
     return HealthReport.of(current, select(current, names), seen.at(), observed)
         .with(m -> HealthChecks.ofLink(current, m, seen.at(), observed, seen.standby(m.name())))
         .with(drift::findings)
+        .with(group -> writePath.findings(group, observed))
         .with(process::rejectedHellos);
   }
 

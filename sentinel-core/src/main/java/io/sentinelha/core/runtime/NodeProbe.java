@@ -94,6 +94,13 @@ record NodeProbe(LettuceLinks links, Executor engineThread) {
     engineThread.execute(() -> links.query(node, words, reply -> then.accept(reply.value())));
   }
 
+  /** The same as a {@link NodeQuery}. */
+  CompletableFuture<Optional<List<String>>> request(Endpoint node, List<String> words) {
+    CompletableFuture<Optional<List<String>>> reply = new CompletableFuture<>();
+    send(node, words, reply::complete);
+    return reply.completeOnTimeout(Optional.empty(), TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
   private static <T> CompletableFuture<List<T>> all(List<CompletableFuture<T>> parts) {
     return CompletableFuture.allOf(parts.toArray(CompletableFuture<?>[]::new))
         .thenApply(done -> parts.stream().map(CompletableFuture::join).toList());

@@ -2,9 +2,7 @@ package io.sentinelha.core.runtime;
 
 import io.sentinelha.core.info.NodeFacts;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -40,29 +38,6 @@ final class StrandedClients {
 
   /** Redis scans all its clients for each CLIENT KILL ID. */
   private static final int MAX_KILLS_BY_ID = 1_000;
-
-  private record Client(String id, String name, long ageSeconds, String lastCommand) {
-
-    static Client parse(String line) {
-      Map<String, String> fields = new HashMap<>();
-      for (String field : line.split(" ", -1)) {
-        int equals = field.indexOf('=');
-        if (equals > 0) {
-          fields.putIfAbsent(field.substring(0, equals), field.substring(equals + 1));
-        }
-      }
-      String age = fields.getOrDefault("age", "");
-      return new Client(
-          fields.getOrDefault("id", ""),
-          fields.getOrDefault("name", ""),
-          age.matches("\\d{1,12}") ? Long.parseLong(age) : 0,
-          fields.getOrDefault("cmd", ""));
-    }
-
-    boolean isApplication() {
-      return !id.isEmpty() && !name.matches("sentinel-.*-(cmd|pubsub)");
-    }
-  }
 
   private final long lagEndsAt;
   private long pollAt;
@@ -106,8 +81,8 @@ final class StrandedClients {
         now,
         String.join("", reply.get())
             .lines()
-            .map(Client::parse)
-            .filter(Client::isApplication)
+            .map(ListedClient::parse)
+            .filter(ListedClient::isApplication)
             .toList());
   }
 
@@ -118,8 +93,8 @@ final class StrandedClients {
     return errors > before;
   }
 
-  private List<List<String>> disconnect(long now, List<Client> clients) {
-    List<Client> writers =
+  private List<List<String>> disconnect(long now, List<ListedClient> clients) {
+    List<ListedClient> writers =
         clients.stream().filter(c -> writeCommands.contains(c.lastCommand())).toList();
     if (!writers.isEmpty()) {
       unexplainedRises = 0;
@@ -139,12 +114,12 @@ final class StrandedClients {
     return true;
   }
 
-  private List<List<String>> kill(long now, List<Client> clients) {
+  private List<List<String>> kill(long now, List<ListedClient> clients) {
     if (clients.size() > MAX_KILLS_BY_ID && now < lagEndsAt) {
       return List.of(KILL_ALL);
     }
     List<List<String>> commands = new ArrayList<>();
-    for (Client client : clients.subList(0, Math.min(clients.size(), MAX_KILLS_BY_ID))) {
+    for (ListedClient client : clients.subList(0, Math.min(clients.size(), MAX_KILLS_BY_ID))) {
       commands.add(List.of("CLIENT", "KILL", "ID", client.id()));
     }
     return commands;

@@ -167,6 +167,7 @@ public final class Supervisor implements AutoCloseable {
                 linkTls.map(tls -> tls::clientContext)),
             event -> {
               addresses.inspect(event);
+              noteInfo(event);
               hellos.incoming(event).forEach(switchovers::post);
             });
     // Created last, because the engine's timeouts start here.
@@ -279,6 +280,14 @@ public final class Supervisor implements AutoCloseable {
     }
   }
 
+  private void noteInfo(Event event) {
+    if (event instanceof Event.InfoAnswered answer && answer.info().isPresent()) {
+      links
+          .addressOf(answer.link())
+          .ifPresent(node -> overview.writePath.onInfo(node, answer.info().orElseThrow()));
+    }
+  }
+
   private void post(Event event) {
     loop.post(event);
   }
@@ -301,6 +310,7 @@ public final class Supervisor implements AutoCloseable {
     store.file().undecidedLines().forEach(this::decideLine);
     loop.start();
     group.next().scheduleAtFixedRate(overview::sampleOffsets, 1, 1, TimeUnit.SECONDS);
+    group.next().scheduleAtFixedRate(overview.writePath::expire, 10, 10, TimeUnit.SECONDS);
     labeller.ifPresent(PodLabeller::start);
     demotedMasters.start();
     certificates.ifPresent(CertificateWatcher::start);

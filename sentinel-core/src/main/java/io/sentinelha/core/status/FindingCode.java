@@ -62,6 +62,18 @@ public enum FindingCode {
       Section.WRITES,
       "The master has been made a replica of another server.",
       "Wait for the supervisors to adopt that server, or send `REPLICAOF NO ONE` if this one has the right data."),
+  PROXY_REFUSED(
+      Section.WRITES,
+      "The master refuses a proxy's own login or commands. It is critical if the proxy needs them to confirm writes.",
+      "Correct `masteruser` and `masterauth` in the proxy, or that user's rights on the servers."),
+  PROXY_UNCONFIRMED(
+      Section.WRITES,
+      "A proxy answers writes with `UNCONFIRMED`, because too few replicas confirm them.",
+      "Repair the replicas, or lower a `wait-replicas` that exceeds their number."),
+  PROXY_UNREACHABLE_MASTER(
+      Section.WRITES,
+      "A proxy cannot reach a master that the supervisor reaches.",
+      "Check the network from the proxy's machine, and its TLS settings."),
   NO_TERM(
       Section.WRITES,
       "The master of a lossless group confirms no write until a view change has confirmed it.",
@@ -313,7 +325,23 @@ public enum FindingCode {
   LOSSLESS_INACTIVE(
       Section.SETUP,
       "`write-safety` asks for guarantees that are not in effect.",
-      "Run the bundled server on every node, and let all replicas connect."),
+      "Let all replicas connect. For `linearizable`, run the bundled server on every node."),
+  LOSSLESS_NO_WAIT(
+      Section.SETUP,
+      "A lossless group of Redis or Valkey has no proxy, or one that acknowledges writes too early.",
+      "Give every proxy `wait-replicas`, and reload it."),
+  LOSSLESS_START_ROLE(
+      Section.SETUP,
+      "A server of such a group has restarted with a role, so it could have spread a loss of its data.",
+      "Install the start hook, or add `--replicaof 127.0.0.1 0` to its command line. Then restart it."),
+  LOSSLESS_BYPASSED(
+      Section.SETUP,
+      "Clients write to the master of such a group without a proxy.",
+      "Connect them to a proxy."),
+  LOSSLESS_UNVERIFIED(
+      Section.SETUP,
+      "A note: a condition of the lossless guarantee [could not be checked](durability.md#check-that-it-is-in-effect).",
+      "Follow the note, or check that condition yourself."),
   LOSSLESS_OFF(
       Section.SETUP,
       "The master has `sync-replicas`, but a failover can still lose acknowledged writes.",
@@ -486,7 +514,7 @@ public enum FindingCode {
 
   /** A note is a risk that a healthy group may accept. It has no bearing on a switchover. */
   public static boolean isNote(String code) {
-    return EARLY_FULL_SYNC.is(code) || LONG_SYNC_TIMEOUT.is(code);
+    return EARLY_FULL_SYNC.is(code) || LONG_SYNC_TIMEOUT.is(code) || LOSSLESS_UNVERIFIED.is(code);
   }
 
   public Finding critical(String text, String remedy) {

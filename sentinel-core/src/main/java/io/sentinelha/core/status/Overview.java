@@ -26,6 +26,9 @@ public interface Overview {
   /** The {@link StatusJson} of one master or all, from fresh INFO unless there are many. */
   CompletableFuture<String> status(Optional<String> name);
 
+  /** Takes a proxy's report about one master, for later verdicts. */
+  default void onProxyHealth(String name, String id, ProxyHealth health) {}
+
   /** The view, after asking the peers whether they can vote now. */
   default CompletableFuture<SupervisorView> viewWithCurrentVoters() {
     return CompletableFuture.completedFuture(view());

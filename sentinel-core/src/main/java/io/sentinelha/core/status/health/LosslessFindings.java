@@ -174,7 +174,9 @@ final class LosslessFindings {
     if (!master.settings().isLossless()) {
       return unfencedReplicas(master).stream().toList();
     }
-    if (!NodeFacts.of(master.node()).isKnown()) {
+    boolean isLeftToProxies =
+        StockLosslessFindings.appliesTo(master) && !master.settings().enforcedGuard().syncReads();
+    if (!NodeFacts.of(master.node()).isKnown() || isLeftToProxies) {
       return List.of();
     }
     if (report(master.node()).flatMap(Report::view).isEmpty()) {

@@ -208,6 +208,14 @@ final class ReplicaFindings {
                 .map(why -> ", and cannot be promoted: " + why)
                 .or(() -> eligibility.doubt().map(why -> ", and may lack its data: " + why))
                 .orElse("");
+    if (StockLosslessFindings.awaitsRole(master, replica)) {
+      return FindingCode.REPLICA_UNLINKED.warning(
+          "replica "
+              + replica.address()
+              + " "
+              + LoadingProgress.of(replica).orElse("has no role yet"),
+          "wait, and send it no REPLICAOF. A majority of the supervisors attaches it when the master has every acknowledged write");
+    }
     Endpoint to = master.address();
     if (replica.follows().filter(other -> !other.equals(to)).isPresent()) {
 

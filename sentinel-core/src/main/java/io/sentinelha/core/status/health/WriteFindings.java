@@ -151,6 +151,14 @@ record WriteFindings(
               + " supervisor, and restart them. If it is the source of an import, wait until the"
               + " copy is complete, and run";
     }
+    if (StockLosslessFindings.awaitsRole(master, node)) {
+      return Optional.of(
+          FindingCode.MASTER_IS_REPLICA
+              .critical(
+                  "the master has no role yet, and takes no write",
+                  "start the servers and supervisors that are down, and send no REPLICAOF: the supervisors promote a server that has every acknowledged write")
+              .from(node.reportedRoleSince()));
+    }
     if (!isInGroup && master.settings().standbyLink().isPresent()) {
       return Optional.of(
           FindingCode.MASTER_IS_REPLICA

@@ -17,6 +17,8 @@ import io.sentinelha.core.status.Finding;
 import io.sentinelha.core.status.FindingJson;
 import io.sentinelha.core.status.HealthReport;
 import io.sentinelha.core.status.HealthVerdict;
+import io.sentinelha.core.status.LosslessState;
+import io.sentinelha.core.status.ProxyHealth;
 import io.sentinelha.core.status.health.RoleChecks;
 import io.sentinelha.core.status.health.SecondMasters;
 import io.sentinelha.core.whatif.Confirmations;
@@ -29,21 +31,30 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Renders one supervisor's status as JSON. The keys are a public API. */
-public record StatusJson(SupervisorView view, long now, Confirmations.Evidence evidence) {
+public record StatusJson(
+    SupervisorView view,
+    long now,
+    Confirmations.Evidence evidence,
+    Function<PrimaryView, Map<String, ProxyHealth>> proxyHealth) {
 
   /** Renders a report; {@code wallMillis} is the time of day. */
   public static String of(HealthReport report, String version, long wallMillis) {
-    return of(report, Confirmations.Evidence.NONE, version, wallMillis);
+    return of(report, Confirmations.Evidence.NONE, any -> Map.of(), version, wallMillis);
   }
 
-  /** The same, with what else is known about the replicas' confirmations. */
+  /** The same, with what else is known about the replicas' confirmations and the proxies. */
   public static String of(
-      HealthReport report, Confirmations.Evidence evidence, String version, long wallMillis) {
+      HealthReport report,
+      Confirmations.Evidence evidence,
+      Function<PrimaryView, Map<String, ProxyHealth>> proxyHealth,
+      String version,
+      long wallMillis) {
     SupervisorView view = report.view();
-    StatusJson status = new StatusJson(view, report.now(), evidence);
+    StatusJson status = new StatusJson(view, report.now(), evidence, proxyHealth);
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("apiVersion", "v1").put("kind", "SupervisorStatus");
     json.put("id", view.myId()).put("version", version).put("connection", report.connection());
@@ -85,6 +96,7 @@ public record StatusJson(SupervisorView view, long now, Confirmations.Evidence e
         .put("writable", verdict.isWritable())
         .put("failoverPossible", verdict.isFailoverPossible())
         .put("writableAfterFailover", verdict.isWritableAfterFailover())
+        .put("lossless", LosslessState.of(verdict).map(LosslessState::wireName).orElse(null))
         .put("rank", verdict.rank())
         .put("cause", verdict.cause().map(Finding::code).orElse(null));
     findings(json, verdict.findings(), order);
@@ -99,7 +111,7 @@ public record StatusJson(SupervisorView view, long now, Confirmations.Evidence e
           .put("state", peer.isDown() ? "down" : "ok")
           .put("findsMasterDown", peer.saysPrimaryIsDown());
     }
-    proxies(json.putArray("proxies"), master.proxies());
+    proxies(json.putArray("proxies"), master.proxies(), proxyHealth.apply(master));
     ArrayNode outage = json.putArray("outage");
     for (Account.Moment moment : master.outage()) {
       outage
@@ -159,15 +171,18 @@ public record StatusJson(SupervisorView view, long now, Confirmations.Evidence e
     }
   }
 
-  private void proxies(ArrayNode json, ProxyState proxies) {
+  private void proxies(ArrayNode json, ProxyState proxies, Map<String, ProxyHealth> reports) {
     List<ProxyState.Registration> all = new ArrayList<>(proxies.registered());
     all.sort(Comparator.comparing(proxy -> proxy.status().address()));
     for (ProxyState.Registration proxy : all) {
+      Optional<ProxyHealth> health = Optional.ofNullable(reports.get(proxy.status().id()));
       json.addObject()
           .put("id", proxy.status().id())
           .put("address", proxy.status().address())
           .put("zone", orNull(proxy.status().zone()))
           .put("clients", proxy.status().clients())
+          .put("user", health.map(ProxyHealth::user).orElse(null))
+          .put("waitReplicas", health.map(ProxyHealth::waitReplicas).orElse(null))
           .put("reportAgeMillis", age(proxy.reportedAt()));
     }
   }

@@ -9,7 +9,9 @@ import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.core.engine.machine.EngineFixture;
 import io.sentinelha.core.status.Finding;
+import io.sentinelha.core.status.HealthReport;
 import io.sentinelha.core.status.Observations;
+import io.sentinelha.core.status.Remedy;
 import io.sentinelha.core.status.RemedyCommands;
 import io.sentinelha.quorum.view.Member;
 import io.sentinelha.quorum.view.ReplicaSet;
@@ -62,6 +64,19 @@ final class LosslessFindingsTest {
 
   private static String durability(String value) {
     return "\r\nreplication_durability:" + value;
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void noRemedyGivesARoleToAStockServerThatAwaitsOne(boolean isMaster) {
+    group("lossless", "", "");
+    subject.answerInfo(
+        isMaster ? EngineFixture.MASTER : REPLICA,
+        "role:slave\r\nmaster_host:127.0.0.1\r\nmaster_port:0");
+
+    assertThat(HealthReport.of(subject.view(), subject.now()).inOrder())
+        .flatMap(finding -> Remedy.of(finding).commands())
+        .noneMatch(command -> command.toString().contains("REPLICAOF"));
   }
 
   @Test
