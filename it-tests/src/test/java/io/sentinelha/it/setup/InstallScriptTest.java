@@ -3,6 +3,7 @@ package io.sentinelha.it.setup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import io.sentinelha.cli.init.LinkRemoval;
 import io.sentinelha.it.CheckedCommand;
 import io.sentinelha.it.Cli;
 import io.sentinelha.it.NamespaceNetwork;
@@ -169,6 +170,29 @@ final class InstallScriptTest {
         .contains(next, "maxclients 77");
     assertThat(machine.run("stat", "-c", "%a %G", config)).contains("640 sentinel-ha");
     assertThat(Service.values()).filteredOn(machine::isRequested).containsOnly(Service.SUPERVISOR);
+  }
+
+  @Test
+  void theCleanupRemovesALinkForGood() throws IOException {
+    String line = "init linked --hosts master,replica,third --no-tls --source old:6379";
+    assertThat(Cli.run(groups, line.split(" ")).status()).isZero();
+    install("linked/master");
+    assertThat(configuration()).contains("include link.conf", "standby-link");
+    machine.addProgram("ssh", "shift 2; exec sh -c \"$*\"");
+    machine.addProgram("sudo", "exec \"$@\"");
+
+    LinkRemoval removal = new LinkRemoval(groups.resolve("linked"), "mymaster");
+    removal.removeFiles();
+    machine.run("sh", "-c", removal.machineCommands().get(0));
+    install("linked/master");
+
+    assertThat(configuration()).doesNotContain("link.conf", "standby-link");
+    assertThat(machine.run("stat", "-c", "%a %G", "/etc/sentinel-ha/proxy.conf"))
+        .contains("640 sentinel-ha");
+    assertThat(groups.resolve("linked/secrets/link.conf")).doesNotExist();
+    assertThat(groups.resolve("linked/third/sentinel.conf"))
+        .content()
+        .doesNotContain("standby-link");
   }
 
   @Test
