@@ -109,7 +109,7 @@ libraries-check: ## all client libraries with a ledger through faults, at guarde
 	$(MVN) package -pl it-tests -am -Dtest='LibraryLedgersTest,StalledReplicasTest' -Dsoak=true $(ARGS) -Dsurefire.failIfNoSpecifiedTests=false
 
 standby-check: ## move in, follow a second site with 1 GB, and kill switchovers at each step; ARGS
-	$(MVN) package -pl it-tests -am -Dtest='MovingInTest,TwoSitesTest,InterruptedSwitchoverTest' -Dsoak=true $(ARGS) -Dsurefire.failIfNoSpecifiedTests=false
+	$(MVN) package -pl it-tests -am -Dtest='MovingInTest,SourceSurveyTest,TwoSitesTest,InterruptedSwitchoverTest' -Dsoak=true $(ARGS) -Dsurefire.failIfNoSpecifiedTests=false
 
 demo: ## show a failover and a switchover on this machine, with timings
 	bin/sentinel demo

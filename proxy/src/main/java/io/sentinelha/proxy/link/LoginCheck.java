@@ -24,11 +24,11 @@ final class LoginCheck implements AdminConnection.Listener {
   private static final long TIMEOUT_SECONDS = 5;
 
   /** No server has this replication ID. The server logs it, so it explains itself. */
-  private static final List<String> PROBE =
+  static final List<String> PROBE =
       List.of("PSYNC", "none-the-standby-link-only-checks-a-login", "-1", "FAILOVER");
 
   /** A server sends these errors only to a client that has the permission. */
-  private static final Pattern PERMITTED =
+  static final Pattern PERMITTED =
       Pattern.compile(
           "(ERR PSYNC FAILOVER|ERR SYNC and PSYNC|NOMASTERLINK|MASTERDOWN|LOADING|BUSY) ");
 

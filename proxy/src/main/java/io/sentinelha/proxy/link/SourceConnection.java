@@ -69,8 +69,14 @@ final class SourceConnection implements AdminConnection.Listener {
 
   /** The reply; empty if there is no connection, or the reply is an error. */
   CompletableFuture<Optional<RespValue>> ask(String... command) {
+    return exchange(List.of(command))
+        .thenApply(reply -> reply.filter(value -> !(value instanceof RespValue.ErrorReply)));
+  }
+
+  /** The reply, even an error; empty if there is no connection. */
+  CompletableFuture<Optional<RespValue>> exchange(List<String> command) {
     open();
-    return firstAttempt.thenCompose(any -> send(List.of(command)));
+    return firstAttempt.thenCompose(any -> send(command));
   }
 
   private void open() {
@@ -92,10 +98,8 @@ final class SourceConnection implements AdminConnection.Listener {
           pending.remove();
           if (reply instanceof RespValue.ErrorReply error) {
             problem = "it answers " + command.get(0) + " with " + error.message();
-            answer.complete(Optional.empty());
-          } else {
-            answer.complete(Optional.of(reply));
           }
+          answer.complete(Optional.of(reply));
         });
     return answer;
   }

@@ -47,6 +47,15 @@ record SourceInfo(
     return count.matches("\\d{1,18}") ? Long.parseLong(count) : 0;
   }
 
+  /** Of those that have keys. */
+  long highestDatabase() {
+    return fields.keySet().stream()
+        .filter(name -> name.startsWith("db") && name.matches("db\\d{1,9}"))
+        .mapToLong(name -> Long.parseLong(name.substring(2)))
+        .max()
+        .orElse(0);
+  }
+
   /** The three numbers of its client-output-buffer-limit for replicas. */
   String replicaBufferLimit() {
     Matcher limit = REPLICA_LIMIT.matcher(setting(SourceSettings.BUFFER_LIMIT));

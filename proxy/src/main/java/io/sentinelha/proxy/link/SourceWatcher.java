@@ -32,6 +32,7 @@ final class SourceWatcher {
 
   private record Master(SourceInfo info, boolean isStopped) {}
 
+  final TraitsProbe traits;
   private final Transport transport;
   private final SourceSection section;
   private final Map<HostPort, SourceConnection> sentinels = new LinkedHashMap<>();
@@ -47,6 +48,7 @@ final class SourceWatcher {
   SourceWatcher(Transport transport, SourceSection section) {
     this.transport = transport;
     this.section = section;
+    this.traits = new TraitsProbe(section, this::server);
     this.master = section.server();
     for (HostPort at : section.supervisors()) {
       sentinels.put(at, new SourceConnection(transport, section, at, section::supervisorLogin));
@@ -94,7 +96,8 @@ final class SourceWatcher {
         .thenCompose(
             found ->
                 all(replicasOf(found).stream().map(this::info).toList())
-                    .thenApply(infos -> summarize(found, infos, began)));
+                    .thenApply(infos -> summarize(found, infos, began)))
+        .thenCompose(traits::complete);
   }
 
   /** Late in a failover, MASTER shows the new epoch with the old address. */

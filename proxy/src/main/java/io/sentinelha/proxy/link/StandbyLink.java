@@ -289,6 +289,7 @@ public final class StandbyLink {
             match.isWrong());
     Map<String, String> fields = new LinkedHashMap<>(status(health).fields());
     fields.putAll(health.fields());
+    fields.putAll(watcher.traits.fields());
     return fields;
   }
 

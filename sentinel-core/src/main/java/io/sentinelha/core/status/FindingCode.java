@@ -179,6 +179,10 @@ public enum FindingCode {
       Section.STANDBY,
       "The source is stopped, and this group is still a standby, so no site takes writes.",
       "Run `sentinel standby switchover` again, or add `--abort`."),
+  SOURCE_UNSUITABLE(
+      Section.STANDBY,
+      "The source refuses `PSYNC`, which a sync needs, or `CONFIG`, which a switchover needs.",
+      "Allow the command, or [move in another way](moving-in.md#which-sources-can-be-used)."),
   SOURCE_STOPPED(
       Section.STANDBY,
       "A switchover to its standby has stopped this group's writes.",
