@@ -1,12 +1,16 @@
 package io.sentinelha.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.sentinelha.cli.SupervisedGroup.Member;
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.resp.client.RespClient;
 import io.sentinelha.testkit.NeedsRedis;
 import io.sentinelha.testkit.ServerBinary;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -51,6 +55,32 @@ final class MixedGroupBackupTest {
 
       assertThat(group.cli("restore", file, "--replace", "--yes").err())
           .contains("nothing was changed", "needs FLUSHALL on " + hardened.address());
+    }
+  }
+
+  @Test
+  void aReplicaThatSyncsAStandbyIsShownAndSpared() throws Exception {
+    try (SupervisedGroup group = SupervisedGroup.start(folder, Optional.of(ServerBinary.REDIS))) {
+      group.master().run("SET key 1");
+      Member busy = add(group, ServerBinary.REDIS, "replica-priority 0");
+      busy.run("CONFIG SET repl-diskless-sync yes repl-diskless-sync-delay 3600");
+      try (RespClient link =
+          new RespClient(Endpoint.parse(busy.address()).orElseThrow().port(), 60_000)) {
+        link.call("REPLCONF", "listening-port", "-1", "capa", "eof");
+        link.send("PSYNC", "?", "-1");
+        await()
+            .atMost(Duration.ofMinutes(1))
+            .until(
+                () ->
+                    group
+                        .cli("status")
+                        .out()
+                        .contains("receives a snapshot from " + busy.address()));
+
+        assertThat(group.cli("backup", "" + folder.resolve("backup.rdb")).out())
+            .contains("1 key")
+            .doesNotContain(busy.address());
+      }
     }
   }
 

@@ -15,6 +15,7 @@ import io.sentinelha.cli.client.ProgressBar;
 import io.sentinelha.cli.client.Terminal;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.TextValidator;
+import io.sentinelha.core.info.ListedReplica;
 import io.sentinelha.core.info.NodeFacts;
 import io.sentinelha.resp.file.AtomicFile;
 import io.sentinelha.resp.file.FileOps;
@@ -215,9 +216,11 @@ public final class BackupCommand extends ClientCommand {
       List<String> reasons = new ArrayList<>();
       group.missing().forEach((node, why) -> reasons.add("\n  " + node + ": " + why));
       List<NodeConnection> candidates = new ArrayList<>(group.replicas());
-      // Prefer a format that all nodes load, and then spare the replicas that may be promoted.
+      // Prefer a format that all nodes load, then a replica that can begin at once, and then spare
+      // the replicas that may be promoted.
       candidates.sort(
           Comparator.comparing((NodeConnection node) -> !worth.allLoadSnapshotOf(node.facts()))
+              .thenComparing(BackupCommand::isBusy)
               .thenComparing(node -> node.info().priority().orElse(0) != 0));
       for (NodeConnection replica : candidates) {
         try {
@@ -240,6 +243,16 @@ public final class BackupCommand extends ClientCommand {
           "no backup was made, because no replica is current.%s\nTo take it from the master, add --from %s"
               .formatted(String.join("", reasons), group.master().address()));
     }
+  }
+
+  /** A server makes one snapshot at a time, and one for a standby can take hours. */
+  private static boolean isBusy(NodeConnection node) {
+    return node.facts().persistence().snapshots().isSaving() || sendsSnapshot(node);
+  }
+
+  private static boolean sendsSnapshot(NodeConnection node) {
+    return node.facts().replication().listed().stream()
+        .anyMatch(line -> line.state() == ListedReplica.State.AWAITS_SNAPSHOT);
   }
 
   private SnapshotDownload.Result save(Endpoint source, Path path, Path previous, BackupWorth worth)
@@ -274,6 +287,9 @@ public final class BackupCommand extends ClientCommand {
 
   private SnapshotDownload.Result download(Endpoint source, OutputStream out) {
     try (NodeConnection node = target.openDataNode(source)) {
+      if (sendsSnapshot(node)) {
+        warn(source + " is making a snapshot for a replica or a standby, so the backup may wait");
+      }
       SnapshotDownload download;
       try (ProgressBar waiting = ProgressBar.of(err(), "waiting for " + source, 0)) {
         download = SnapshotDownload.request(node, () -> waiting.update(0));

@@ -34,6 +34,7 @@ public record GroupStatus(
     List<OutageEntry> outage,
     String role,
     Standby standby,
+    List<Link> links,
     JsonNode json) {
 
   /** With --json, it is printed as it was received. */
@@ -45,6 +46,9 @@ public record GroupStatus(
 
   /** How a standby follows its source. */
   public record Standby(String source, String link, boolean linked, Optional<Long> lagMillis) {}
+
+  /** The link of another group, which replicates from this group's node. */
+  public record Link(String host, String node, boolean syncing) {}
 
   public boolean isPrimary() {
     return role.isEmpty() || role.equals("primary");

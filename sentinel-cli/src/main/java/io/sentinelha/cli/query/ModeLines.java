@@ -6,7 +6,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** The first lines of {@code status}: the role and the lag of each group that is not a primary. */
+/**
+ * The first lines of {@code status}: the role and the lag of each group that is not a primary, and
+ * the links that replicate from a group.
+ */
 final class ModeLines {
 
   private static final int MAX_LINES = 10;
@@ -29,7 +32,25 @@ final class ModeLines {
     if (others.size() > MAX_LINES) {
       lines.add("... and " + (others.size() - MAX_LINES) + " more that are not primaries");
     }
+    List<String> links =
+        groups.stream()
+            .flatMap(group -> group.links().stream().map(link -> line(group, link)))
+            .sorted()
+            .toList();
+    links.stream().limit(MAX_LINES).forEach(lines::add);
+    if (links.size() > MAX_LINES) {
+      lines.add("... and " + (links.size() - MAX_LINES) + " more links");
+    }
     return lines;
+  }
+
+  private static String line(GroupStatus group, GroupStatus.Link link) {
+    return "%s has a standby: its link at %s %s from %s"
+        .formatted(
+            group.name(),
+            link.host(),
+            link.syncing() ? "receives a snapshot" : "replicates",
+            link.node());
   }
 
   private static String line(GroupStatus group) {

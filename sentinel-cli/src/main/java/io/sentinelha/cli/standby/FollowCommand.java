@@ -44,7 +44,9 @@ final class FollowCommand extends ClientCommand {
 
   @Mixin private MasterName.Required master = new MasterName.Required();
 
-  @Option(names = "--discard", description = "Replace the group's data with the source's.")
+  @Option(
+      names = "--discard",
+      description = "Replace the group's data with the source's, by a full sync.")
   private boolean discards;
 
   @Option(
@@ -92,6 +94,10 @@ final class FollowCommand extends ClientCommand {
       new MoveSurvey(group, sourceProfile, !isForced && !status.role().isStandby(), this::warn)
           .run(source);
     }
+    SkippedCommands skipped = new SkippedCommands(group);
+    if (changesRole) {
+      skipped.requireFullSync(group.status());
+    }
     if (dryRun) {
       loss.ifPresent(this::warn);
       return report(group.name() + " would follow", source, true);
@@ -99,6 +105,7 @@ final class FollowCommand extends ClientCommand {
     BooleanSupplier undo = () -> false;
     if (changesRole) {
       loss.ifPresent(consequence -> Consent.SCRIPTS_NEED_YES.require(consequence, yes));
+      skipped.resetCounts();
       FormerRole former = FormerRole.of(group, status);
       ModeStatus seeding = group.change(status, Kind.SEEDING);
       if (!seeding.role().isStandby()) {
@@ -109,6 +116,9 @@ final class FollowCommand extends ClientCommand {
     new SyncWait(group).await(Duration.ofMillis(timeoutMillis), undo);
     ServerStop.resumeScriptsOf(group, this::warn);
     group.awaitEverywhere(supervisors, Kind.STANDBY);
+    if (changesRole) {
+      skipped.awaitRepair();
+    }
     return report(group.name() + " is a standby, and follows", group.link().source(), false);
   }
 

@@ -200,11 +200,7 @@ final class TakeOverCommand extends ClientCommand {
 
   private void check(ModeClient group, Nodes own, Source source) {
     NodeConnection head = own.master();
-    if (head.info().isIncomplete() || head.facts().upstream().failedCommands() > 0) {
-      throw new CommandFailedException(
-          "nothing was changed: the head %s has skipped a command of the source, so its data differs. Its log names the command. Upgrade the nodes or load the missing module; then run 'sentinel standby promote' and 'sentinel standby follow --discard' for a full sync"
-              .formatted(head.address()));
-    }
+    new SkippedCommands(group).requireNone(own);
     if (!head.info()
         .history()
         .map(History::id)

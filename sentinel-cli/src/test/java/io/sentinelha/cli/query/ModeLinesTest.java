@@ -38,4 +38,10 @@ final class ModeLinesTest {
         .hasSize(11)
         .endsWith("... and 40 more that are not primaries");
   }
+
+  @Test
+  void aSourceShowsItsLink() {
+    assertThat(ModeLines.of(List.of(group("{'name':'a','links':[{'host':'p','node':'n:1'}]}"))))
+        .containsExactly("a has a standby: its link at p replicates from n:1");
+  }
 }

@@ -9,6 +9,8 @@ import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.core.engine.TextValidator;
 import io.sentinelha.core.status.Overview;
 import io.sentinelha.core.status.ProxyHealth;
+import io.sentinelha.quorum.standby.CopyRecord;
+import io.sentinelha.quorum.standby.LinkBriefing;
 import io.sentinelha.quorum.standby.LinkStatus;
 import io.sentinelha.quorum.standby.RoleRecord;
 import io.sentinelha.resp.Args;
@@ -107,7 +109,11 @@ record ProxyCommands(
 
   private void writeInstructions(ReplyBuffer reply, PrimaryView master) {
     boolean hasRole = !master.standby().record().equals(RoleRecord.NONE);
-    reply.map(hasRole ? 8 : 6);
+    boolean hasLink = master.settings().standbyLink().isPresent();
+    reply.map((hasRole ? 8 : 6) + (hasLink ? 1 : 0));
+    if (hasLink) {
+      writeBriefing(reply.bulk("link"), master);
+    }
     if (hasRole) {
       reply.bulk("role").bulk(master.standby().reportAt(clock.getAsLong()).toString());
       reply.bulk("marks").bulk(standbys.apply(master.name()).marks().toString());
@@ -123,6 +129,16 @@ record ProxyCommands(
       reply.array(3).bulk(replica.address().host());
       reply.bulk(Integer.toString(replica.address().port())).bulk(master.zoneOf(replica.address()));
     }
+  }
+
+  private void writeBriefing(ReplyBuffer reply, PrimaryView master) {
+    StandbyDetails details = standbys.apply(master.name());
+    long databases = overview.databases(master).orElse(Long.MAX_VALUE);
+    Map<String, String> fields =
+        new LinkBriefing(CopyRecord.of(details.marks()), databases, details.followedSource())
+            .fields();
+    reply.array(2L * fields.size());
+    fields.forEach((name, value) -> reply.bulk(name).bulk(value));
   }
 
   private void writeList(ReplyBuffer reply, ProxyState proxies) {

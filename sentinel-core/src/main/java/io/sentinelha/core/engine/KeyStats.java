@@ -5,8 +5,11 @@ package io.sentinelha.core.engine;
  *
  * @param expiring keys with a time to live
  * @param dropped keys that expired or were evicted since the start; only a master counts them
+ * @param hasSkippedCommands Redis or Valkey has gone on after a command from its master or its
+ *     append-only file failed. A bundled replica stops there instead
  */
-public record KeyStats(long expiring, long dropped, Load load, boolean isAppendOnly) {
+public record KeyStats(
+    long expiring, long dropped, Load load, boolean isAppendOnly, boolean hasSkippedCommands) {
 
   /** What the process loaded when it started, or in its last full sync. */
   public enum Load {
@@ -16,5 +19,5 @@ public record KeyStats(long expiring, long dropped, Load load, boolean isAppendO
     UNKNOWN
   }
 
-  public static final KeyStats UNKNOWN = new KeyStats(0, 0, Load.UNKNOWN, false);
+  public static final KeyStats UNKNOWN = new KeyStats(0, 0, Load.UNKNOWN, false, false);
 }

@@ -293,7 +293,8 @@ public record NodeInfo(
         load = KeyStats.Load.NOTHING;
       }
       long dropped = count("expired_keys") + count("evicted_keys") + expiredInLoad;
-      return new KeyStats(expiring, dropped, load, flag("aof_enabled"));
+      boolean hasSkipped = !isBundled && count("unexpected_error_replies") > 0;
+      return new KeyStats(expiring, dropped, load, flag("aof_enabled"), hasSkipped);
     }
 
     private long count(String key) {

@@ -8,10 +8,12 @@ import java.util.Optional;
  * What the engine knows about a group with a link, beyond the released {@link StandbyView}.
  *
  * @param reports all names and values in each link's last report, by the proxy's id
+ * @param followedSource see {@code LinkBriefing.followed}
  */
-public record StandbyDetails(Marks marks, Map<String, Map<String, String>> reports) {
+public record StandbyDetails(
+    Marks marks, Map<String, Map<String, String>> reports, String followedSource) {
 
-  public static final StandbyDetails NONE = new StandbyDetails(Marks.NONE, Map.of());
+  public static final StandbyDetails NONE = new StandbyDetails(Marks.NONE, Map.of(), "");
 
   /** The report of the link that speaks for the group; empty without one. */
   public Map<String, String> report(StandbyView standby) {

@@ -68,7 +68,7 @@ final class InfoParser {
     replicas.add(
         new ListedReplica(
             part(line, "ip").orElse(""),
-            count(part(line, "port")),
+            part(line, "port").equals(Optional.of("-1")) ? -1 : count(part(line, "port")),
             switch (part(line, "state").orElse("")) {
               case "online" -> State.ONLINE;
               case "wait_bgsave" -> State.AWAITS_SNAPSHOT;
@@ -115,8 +115,7 @@ final class InfoParser {
             is("master_link_status", "down"),
             common.isSyncing(),
             count("master_sync_read_bytes"),
-            count("master_sync_total_bytes"),
-            count("unexpected_error_replies")),
+            count("master_sync_total_bytes")),
         new Lossless(
             common.report(),
             find("master_awaits_replicas"),

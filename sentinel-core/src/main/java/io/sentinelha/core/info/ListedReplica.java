@@ -32,6 +32,11 @@ public record ListedReplica(
     return port > 0;
   }
 
+  /** A bundled server lists a link with port 0, and so like a backup until its sync is complete. */
+  public boolean isStandbyLink() {
+    return port < 0 || (port == 0 && isOnline() && offset == 0);
+  }
+
   /** Empty if it cannot be contacted. */
   public Optional<Endpoint> address() {
     return hasPort() && port <= 65_535 && !host.isEmpty()

@@ -173,7 +173,6 @@ public record NodeFacts(
    * @param isLinkDown false for a master, as is {@code isLinkUp}
    * @param isSyncing whether it is receiving a full sync
    * @param syncTotalBytes 0 if the master streams its snapshot
-   * @param failedCommands the master's commands that have failed here
    */
   public record Upstream(
       boolean isReplicating,
@@ -182,8 +181,7 @@ public record NodeFacts(
       boolean isLinkDown,
       boolean isSyncing,
       long syncReadBytes,
-      long syncTotalBytes,
-      long failedCommands) {}
+      long syncTotalBytes) {}
 
   /** What costs a bundled server with {@code sync-replicas} writes that it has confirmed. */
   public enum DataLostBy {

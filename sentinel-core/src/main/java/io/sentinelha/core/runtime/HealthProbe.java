@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -26,7 +27,8 @@ import java.util.stream.Stream;
 
 /**
  * Queries what the health verdict needs beyond the engine's view: whether peers can vote at this
- * moment, and a node's own min-replicas-to-write. No query changes anything. Thread-safe.
+ * moment, and a node's own min-replicas-to-write and databases. No query changes anything.
+ * Thread-safe.
  */
 final class HealthProbe {
 
@@ -34,6 +36,8 @@ final class HealthProbe {
   private static final int MAX_REMEMBERED = 10_000;
   private static final long FORGET_MILLIS = 60_000;
 
+  private static final long DATABASES_MILLIS = 2_000;
+  private static final List<String> DATABASES = List.of("CONFIG", "GET", "databases");
   private static final List<String> VOTES = List.of("INFO", "server");
   private static final List<String> MIN_REPLICAS =
       List.of("CONFIG", "GET", "min-replicas-to-write");
@@ -51,6 +55,7 @@ final class HealthProbe {
   private final LongSupplier clock;
   private final Map<Query, CompletableFuture<Reply>> replies = new ConcurrentHashMap<>();
   private final Map<Endpoint, Integer> minReplicas = new ConcurrentHashMap<>();
+  private final Map<Endpoint, Integer> databases = new ConcurrentHashMap<>();
 
   HealthProbe(Supplier<NodeProbe> nodes, LongSupplier clock) {
     this.nodes = nodes;
@@ -101,13 +106,32 @@ final class HealthProbe {
                 .map(NodeView::address),
             MIN_REPLICAS,
             maxAgeMillis,
-            reply ->
-                reply.stream()
-                    .skip(1)
-                    .filter(n -> n.matches("\\d{1,9}"))
-                    .map(Integer::valueOf)
-                    .findFirst())
+            HealthProbe::number)
         .thenAccept(minReplicas::putAll);
+  }
+
+  /** The least of the values last read from the running nodes. It waits for no reply. */
+  @SuppressWarnings("FutureReturnValueIgnored") // A later call returns the result.
+  OptionalLong databases(PrimaryView master) {
+    if (databases.size() > MAX_REMEMBERED) {
+      databases.clear();
+    }
+    List<Endpoint> running =
+        master.nodes().filter(node -> !node.isDown()).map(NodeView::address).toList();
+    ask(running.stream(), DATABASES, DATABASES_MILLIS, HealthProbe::number)
+        .thenAccept(databases::putAll);
+    return running.stream()
+        .flatMap(node -> Stream.ofNullable(databases.get(node)))
+        .mapToLong(count -> count)
+        .min();
+  }
+
+  private static Optional<Integer> number(List<String> setting) {
+    return setting.stream()
+        .skip(1)
+        .filter(n -> n.matches("\\d{1,9}"))
+        .map(Integer::valueOf)
+        .findFirst();
   }
 
   /**

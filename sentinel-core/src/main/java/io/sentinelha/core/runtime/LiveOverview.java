@@ -26,6 +26,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -130,6 +131,11 @@ final class LiveOverview implements Overview, AutoCloseable {
   @Override
   public void onProxyHealth(String name, String id, ProxyHealth health) {
     writePath.onReport(name, id, health);
+  }
+
+  @Override
+  public OptionalLong databases(PrimaryView master) {
+    return healthProbe.databases(master);
   }
 
   @Override

@@ -161,7 +161,7 @@ public enum FindingCode {
       "Set `standby-link`, or start the proxies."),
   STANDBY_WRONG_SOURCE(
       Section.STANDBY,
-      "The standby's proxies name different sources, or one names the standby itself.",
+      "The standby's proxies name different sources, or one names a source that the standby has not copied.",
       "Correct `source-server` or `source-sentinels` in that proxy, and restart it."),
   STANDBY_DETACHED(
       Section.STANDBY,
@@ -169,8 +169,16 @@ public enum FindingCode {
       "Stop writing to it. If the link has moved, correct `standby-link`."),
   STANDBY_INCOMPLETE(
       Section.STANDBY,
-      "The standby's head could not run a command of the source, so it lacks data.",
-      "Set the standby up with servers that support the command."),
+      "A node of the standby could not run a command of the source, so their data differs.",
+      "Make the nodes support the command, and [start a full sync](standby-reference.md#a-skipped-command)."),
+  STANDBY_LOGIN(
+      Section.STANDBY,
+      "A link's new connections to the source fail, as after a change of its password.",
+      "Correct the `source-*` logins or certificates in each proxy, and reload it."),
+  STANDBY_FULL_SYNC(
+      Section.STANDBY,
+      "Full syncs keep failing, or no server of the source could send a true copy.",
+      "Remove the cause that the text names."),
   STANDBY_LOSSLESS(
       Section.STANDBY,
       "A standby is configured as lossless.",

@@ -8,6 +8,7 @@ import io.sentinelha.core.whatif.StopVerdict;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
 /** The status queries of a running supervisor, shared by RESP and HTTP. Thread-safe. */
@@ -18,6 +19,11 @@ public interface Overview {
   /** What the view lacks about a group with a link. */
   default StandbyDetails standby(String name) {
     return StandbyDetails.NONE;
+  }
+
+  /** How many databases all of a group's nodes had lately; empty until they have answered. */
+  default OptionalLong databases(SupervisorView.PrimaryView master) {
+    return OptionalLong.empty();
   }
 
   /** Requests INFO from a master's nodes, unless their last one is under a second old. */

@@ -92,6 +92,9 @@ public final class SimulatedDataServer extends SimulatedHost {
   /** It restarts from an append-only file, and so with a new replication ID. */
   public boolean isAppendOnly;
 
+  /** Until its next start. */
+  boolean hasSkippedCommands;
+
   /** Whether this process has loaded keys, from a file or in a full sync. */
   private boolean hasLoaded;
 
@@ -313,6 +316,7 @@ public final class SimulatedDataServer extends SimulatedHost {
     }
     hasLoaded = data.keys() > 0;
     expired = 0;
+    hasSkippedCommands = false;
     if (isAppendOnly) {
       participant.changeHistory(() -> data = data.withoutHistory(world.newId()));
     } else if (isMaster() && with != StartupData.EMPTY) {
@@ -700,7 +704,8 @@ public final class SimulatedDataServer extends SimulatedHost {
             data.expiring(),
             expired,
             hasLoaded ? KeyStats.Load.DATA : KeyStats.Load.NOTHING,
-            isAppendOnly),
+            isAppendOnly,
+            hasSkippedCommands),
         replication.synchronizing(),
         Map.of());
   }

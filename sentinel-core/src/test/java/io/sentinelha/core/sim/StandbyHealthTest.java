@@ -27,8 +27,10 @@ import io.sentinelha.core.status.health.RoleChecks;
 import io.sentinelha.core.status.report.StatusJson;
 import io.sentinelha.core.whatif.Confirmations;
 import io.sentinelha.core.whatif.StopVerdict;
+import io.sentinelha.quorum.standby.CopyRecord;
 import io.sentinelha.quorum.standby.GroupRole.Kind;
 import io.sentinelha.quorum.standby.LinkStatus;
+import io.sentinelha.quorum.view.Position;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -157,6 +159,41 @@ final class StandbyHealthTest {
     assertThat(faults(standby)).containsExactly("standby-link-down", "replica-unlinked");
     assertThat(ready(new NodeAddress(replica.address).in(group(standby).master()).orElseThrow()))
         .isEqualTo(NodeAnswer.Kind.TRY_AGAIN);
+  }
+
+  private void linkStreamsWith(CopyRecord copy) {
+    linkReports(Map.of("link-state", "streaming", "lag-ms", "0", "link-copy", copy.toString()));
+  }
+
+  @Test
+  void onlyAFullSyncEndsTheFindingOfASkippedCommand() {
+    CopyRecord firstSync = CopyRecord.seeded(standby.since(), new Position("id", 1));
+    standby.servers().get(2).hasSkippedCommands = true;
+    world.run(11_000);
+    standby.servers().get(2).hasSkippedCommands = false;
+    first(standby).kill();
+    first(standby).restart();
+    world.run(11_000);
+    linkStreamsWith(firstSync);
+    assertThat(faults(standby)).containsExactly("standby-incomplete");
+
+    standby.changeRole(Kind.STANDBY);
+    linkStreamsWith(firstSync);
+    assertThat(faults(standby)).contains("standby-incomplete");
+
+    linkStreamsWith(CopyRecord.seeded(standby.since(), new Position("id", 2)));
+    assertThat(faults(standby)).doesNotContain("standby-incomplete");
+  }
+
+  @Test
+  void aSupervisorLearnsOfASkippedCommandFromTheLink() {
+    linkStreamsWith(CopyRecord.skipped(standby.since() + 1));
+    assertThat(faults(standby))
+        .as("from before a loss of all state")
+        .doesNotContain("standby-incomplete");
+
+    linkStreamsWith(CopyRecord.skipped(standby.since()));
+    assertThat(faults(standby)).contains("standby-incomplete");
   }
 
   @Test

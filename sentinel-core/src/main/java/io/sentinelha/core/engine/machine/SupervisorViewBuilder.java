@@ -100,7 +100,9 @@ record SupervisorViewBuilder(EngineContext ctx, MasterRegistry registry) {
       if (master.mayBeStandby() || master.mode.wasGiven() || !master.mode.reports.isEmpty()) {
         Map<String, Map<String, String>> reports = new LinkedHashMap<>(master.mode.reports);
         reports.keySet().retainAll(master.proxies.registered.keySet());
-        details.put(master.name, new StandbyDetails(master.mode.marks, reports));
+        details.put(
+            master.name,
+            new StandbyDetails(master.mode.marks, reports, master.mode.followedSource));
       }
     }
     return details;

@@ -35,6 +35,9 @@ public final class ModeState {
   /** All names and values of those reports. */
   public final Map<String, Map<String, String>> reports = new LinkedHashMap<>();
 
+  /** See {@code LinkBriefing.followed}. It is not saved. */
+  public String followedSource = "";
+
   /** See {@link StandbyView#completeAt}. */
   public Optional<Long> completeAt = Optional.empty();
 

@@ -26,6 +26,7 @@ public record LinkWatch(EngineContext ctx, MonitoredMaster master) {
    * whatever the state of that link: it is where the group's data comes from.
    */
   public NodeInfo translate(DataNode node, NodeInfo info) {
+    new CopyWatch(ctx, master).nodeReported(info);
     if (info.role().equals(Optional.of(Role.REPLICA))) {
       info.primary().ifPresent(this::recognizeLink);
     }
@@ -83,7 +84,7 @@ public record LinkWatch(EngineContext ctx, MonitoredMaster master) {
     if (!mode.received.hasIdsOf(before)) {
       master.scheduleSave();
     }
-    if (isLinked) {
+    if (isLinked && !new CopyWatch(ctx, master).awaitsFullSync()) {
       records.learn(mode.record.choose(mode.record.chosen().seeded()));
     }
   }
@@ -98,6 +99,7 @@ public record LinkWatch(EngineContext ctx, MonitoredMaster master) {
           event.proxyId(), new StandbyView.Link(event.proxyId(), event.status(), ctx.now));
       mode.reports.put(event.proxyId(), event.fields());
     }
+    new CopyWatch(ctx, master).linkReported(event);
     if (event.status().lagMillis() >= 0) {
       long at = ctx.now - event.status().lagMillis();
       mode.completeAt = Optional.of(Math.max(at, mode.completeAt.orElse(at)));

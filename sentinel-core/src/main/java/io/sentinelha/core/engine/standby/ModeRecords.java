@@ -36,6 +36,7 @@ public record ModeRecords(EngineContext ctx, MonitoredMaster master) {
     mark(new Generations(mode.marks, before.chosen()).after(after.chosen()));
     if (after.chosen().since() != before.chosen().since()) {
       mode.received = ReceivedLog.EMPTY; // The new command may name another source.
+      mode.followedSource = "";
     }
     mode.version = master.scheduleSave();
     // The next election must have a higher ballot, also after most supervisors lost their state.

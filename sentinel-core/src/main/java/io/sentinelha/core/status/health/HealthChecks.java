@@ -32,6 +32,7 @@ public final class HealthChecks {
     if (!details.equals(StandbyDetails.NONE)) {
       MasterFacts facts = new MasterFacts(view, master, now, observed);
       UnsuitableSource.of(master.standby(), details).ifPresent(found::add);
+      found.addAll(LinkFindings.of(facts, details));
       TwoPrimaries.of(facts, details).ifPresent(found::add);
     }
     return found;

@@ -12,7 +12,6 @@ import io.sentinelha.core.status.Remedy;
 import io.sentinelha.core.status.RoughDuration;
 import io.sentinelha.core.status.ShellCommand;
 import io.sentinelha.quorum.standby.LinkStatus;
-import io.sentinelha.quorum.standby.SourceFacts;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -34,11 +33,7 @@ record StandbyFindings(MasterFacts facts, PrimaryView master, StandbyView standb
       return List.of();
     }
     return Stream.of(
-            check.noAddress().or(check::following),
-            check.wrongSource(),
-            check.unfinishedSwitchover(),
-            check.incomplete(),
-            check.lossless())
+            check.noAddress().or(check::following), check.unfinishedSwitchover(), check.lossless())
         .flatMap(Optional::stream)
         .toList();
   }
@@ -174,28 +169,6 @@ record StandbyFindings(MasterFacts facts, PrimaryView master, StandbyView standb
             "check the source, the network between the sites, and the CPU of the head and the proxy"));
   }
 
-  /** A proxy forwards its clients to its own source, whether or not the head uses its link. */
-  private Optional<Finding> wrongSource() {
-    List<SourceFacts> sources =
-        standby.links().stream().map(link -> link.status().source()).toList();
-    List<SourceFacts> usable =
-        sources.stream().filter(source -> source.problem().isEmpty()).toList();
-    String text;
-    if (sources.stream().anyMatch(s -> s.isReplica() && s.runId().equals(master.node().runId()))) {
-      text = "a proxy's source is this standby itself, so it receives and forwards nothing";
-    } else if (usable.stream().anyMatch(source -> source.isOtherThan(usable.get(0)))) {
-      text =
-          "the proxies name different sources, so some clients may write to the wrong one: "
-              + String.join(", ", usable.stream().map(SourceFacts::address).distinct().toList());
-    } else {
-      return Optional.empty();
-    }
-    return Optional.of(
-        FindingCode.STANDBY_WRONG_SOURCE.critical(
-            text,
-            "check source-server or source-sentinels in each proxy, and restart the one that is wrong"));
-  }
-
   private Optional<Finding> unfinishedSwitchover() {
     return standby
         .link()
@@ -207,18 +180,6 @@ record StandbyFindings(MasterFacts facts, PrimaryView master, StandbyView standb
                     Remedy.of("unless a switchover is running now, finish it: ")
                         .then(role("switchover"))
                         .then(". To let the source write again, add --abort")));
-  }
-
-  private Optional<Finding> incomplete() {
-    if (master.node().isDown() || !master.node().isIncomplete()) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        FindingCode.STANDBY_INCOMPLETE.critical(
-            "the standby's head could not run a command or function library of the source, so it"
-                + " lacks data",
-            "see its log for the command, and set the standby up with servers that support it."
-                + " Only a full sync from the source brings the missing data"));
   }
 
   private Optional<Finding> lossless() {

@@ -12,6 +12,7 @@ import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PeerView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.core.info.ListedReplica;
 import io.sentinelha.core.info.NodeFacts;
 import io.sentinelha.core.status.Finding;
 import io.sentinelha.core.status.FindingJson;
@@ -112,6 +113,7 @@ public record StatusJson(
           .put("findsMasterDown", peer.saysPrimaryIsDown());
     }
     proxies(json.putArray("proxies"), master.proxies(), proxyHealth.apply(master));
+    links(json.putArray("links"), master);
     ArrayNode outage = json.putArray("outage");
     for (Account.Moment moment : master.outage()) {
       outage
@@ -168,6 +170,20 @@ public record StatusJson(
           .put("canStop", stop.answer().wireName())
           .put("canStopReason", stop.reason())
           .put("reportAgeMillis", age(node.infoAt()));
+    }
+  }
+
+  /** The links of other groups that replicate from this one. */
+  private static void links(ArrayNode json, PrimaryView master) {
+    for (NodeView node : master.nodes().filter(own -> !own.isDown()).toList()) {
+      NodeFacts.of(node).replication().listed().stream()
+          .filter(ListedReplica::isStandbyLink)
+          .forEach(
+              link ->
+                  json.addObject()
+                      .put("host", link.host())
+                      .put("node", node.address().toString())
+                      .put("syncing", !link.isOnline()));
     }
   }
 
