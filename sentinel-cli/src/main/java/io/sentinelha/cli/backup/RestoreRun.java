@@ -171,7 +171,7 @@ final class RestoreRun implements RestoreSession.Listener {
   private Checkpoint send(NodeConnection master) throws IOException {
     evictedBefore.putIfAbsent(runId(master), master.facts().keyspace().evictedKeys());
     log.rewindTo(master.info());
-    RestoreSession session = new RestoreSession(plan, master, this);
+    RestoreSession session = new RestoreSession(plan, master, this, System::nanoTime);
     Optional<Checkpoint> last = log.last();
     return session.send(last.isPresent() ? last.get() : session.prepare());
   }
@@ -228,12 +228,7 @@ final class RestoreRun implements RestoreSession.Listener {
       }
       activeAt = System.nanoTime();
     }
-    master.refresh();
-    if (!master.isMaster()) {
-      throw new IOException("it is no longer the master");
-    }
-    long evicted =
-        master.facts().keyspace().evictedKeys() - evictedBefore.getOrDefault(runId(master), 0L);
+    long evicted = evictedOn(master);
     if (evicted > 0) {
       problems.add(
           "the master evicted %s meanwhile; raise maxmemory, and restore again"
@@ -246,6 +241,19 @@ final class RestoreRun implements RestoreSession.Listener {
     }
     nodes.add(master.address());
     return new Result(end.restored(), end.kept(), nodes, problems);
+  }
+
+  /** Connects again, because the wait for the replicas can outlast the master's idle timeout. */
+  private long evictedOn(NodeConnection master) throws IOException {
+    try (NodeConnection again = addresses.supervisor().openDataNode(master.address())) {
+      if (!again.isMaster()) {
+        throw new IOException("it is no longer the master");
+      }
+      if (!runId(again).equals(runId(master))) {
+        throw new IOException("it has restarted");
+      }
+      return again.facts().keyspace().evictedKeys() - evictedBefore.getOrDefault(runId(again), 0L);
+    }
   }
 
   private List<Endpoint> replicasOf(NodeConnection master, List<String> problems) {

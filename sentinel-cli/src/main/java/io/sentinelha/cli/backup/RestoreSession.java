@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -30,13 +31,16 @@ final class RestoreSession {
   private static final int BATCH_KEYS = 8_192;
   private static final Duration POLL = Duration.ofMillis(20);
 
+  /** Well below the shortest idle timeout that a server can have. */
+  private static final long MAX_SILENCE_NANOS = 250_000_000;
+
   /** What the session reports while it sends. */
   interface Listener {
     void onCheckpoint(Checkpoint checkpoint);
 
     void onRejected(RdbScanner.Key key);
 
-    /** The master has confirmed a part of a large key, up to this offset in the file. */
+    /** A part of a large key is confirmed, or keys are skipped, up to this offset in the file. */
     void onPart(long offset);
 
     /** The command is busy with keys that it does not send. */
@@ -54,8 +58,13 @@ final class RestoreSession {
   private final ReplicaThrottle throttle;
   private final Predicate<RdbScanner.Key> needsParts;
   private final LargeKeyTransfer largeKeys;
+  private final LongSupplier clock;
+  private long sentAt;
 
-  RestoreSession(RestorePlan plan, NodeConnection master, Listener listener) throws IOException {
+  RestoreSession(RestorePlan plan, NodeConnection master, Listener listener, LongSupplier clock)
+      throws IOException {
+    this.clock = clock;
+    this.sentAt = clock.getAsLong();
     this.file = plan.file();
     this.contents = plan.contents();
     this.scope = plan.scope();
@@ -139,6 +148,15 @@ final class RestoreSession {
     while ((key = file.next(scanner)) != null) {
       if (key.end() <= from.offset() || !scope.selects(key) || scope.hasExpired(key)) {
         listener.onSkip();
+        if (clock.getAsLong() - sentAt > MAX_SILENCE_NANOS) {
+          reached =
+              receive(
+                  keys.isEmpty() ? null : finish(keys, key.end()), receive(unanswered, reached));
+          unanswered = null;
+          keys = new ArrayList<>();
+          bytes = 0;
+          keepAlive(key.end());
+        }
         continue;
       }
       boolean isLarge = needsParts.test(key);
@@ -172,6 +190,13 @@ final class RestoreSession {
     return receive(last, receive(unanswered, reached));
   }
 
+  /** A server closes an idle connection. No reply may be outstanding. */
+  private void keepAlive(long offset) throws IOException {
+    master.call("INFO", "replication");
+    sentAt = clock.getAsLong();
+    listener.onPart(offset);
+  }
+
   private Checkpoint sendLarge(RdbScanner.Key key, Checkpoint before) throws IOException {
     int restored = largeKeys.send(key) ? 1 : 0;
     return receive(
@@ -193,6 +218,7 @@ final class RestoreSession {
   private Batch finish(List<RdbScanner.Key> keys, long end) throws IOException {
     throttle.request(encoder);
     encoder.flush();
+    sentAt = clock.getAsLong();
     return new Batch(keys, end);
   }
 
