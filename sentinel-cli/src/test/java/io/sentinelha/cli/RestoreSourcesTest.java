@@ -11,6 +11,8 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -110,7 +112,11 @@ final class RestoreSourcesTest {
     String commands = "*3\r\n$3\r\nSET\r\n$4\r\nlate\r\n$1\r\n2\r\n*2\r\n$3\r\nDEL";
     Path file = Files.writeString(folder.resolve("old.aof"), preamble + commands, ISO_8859_1);
 
-    assertThat(assertRestored(file)).containsPattern("warning: .*unexpected end of file");
+    Files.setLastModifiedTime(file, FileTime.from(Instant.parse("2024-01-01T00:00:00Z")));
+    assertThat(assertRestored(file))
+        .contains(
+            "append-only file, last modified or copied 2024-01-01T00:00:00Z, without a checksum")
+        .containsPattern("warning: .*unexpected end of file");
     assertThat(file).content(ISO_8859_1).endsWith("DEL");
   }
 
@@ -120,6 +126,23 @@ final class RestoreSourcesTest {
 
     assertRefused(
         Files.writeString(folder.resolve("bad.aof"), commands), "Let the server that wrote it");
+  }
+
+  @Test
+  void anAppendOnlyFileWithAnEndlessScriptIsRefused() throws IOException {
+    String commands = "*3\r\n$4\r\nEVAL\r\n$17\r\nwhile true do end\r\n$1\r\n0\r\n";
+    assertRefused(Files.writeString(folder.resolve("endless.aof"), commands), "may never end");
+  }
+
+  @Test
+  void aCompressedFileOfAnotherKindIsRefusedBeforeItsEndIsRead() throws IOException {
+    ByteArrayOutputStream zeros = new ByteArrayOutputStream();
+    try (GZIPOutputStream out = new GZIPOutputStream(zeros)) {
+      out.write(new byte[4 << 20]);
+    }
+    byte[] withoutEnd = Arrays.copyOf(zeros.toByteArray(), zeros.size() / 2);
+
+    assertRefused(Files.write(folder.resolve("zeros.gz"), withoutEnd), "is neither an RDB file");
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.sentinelha.cli.backup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.sentinelha.cli.client.Amounts;
 import io.sentinelha.cli.client.CommandFailedException;
 import io.sentinelha.cli.client.InterruptHook;
 import io.sentinelha.cli.client.SelfCommandLine;
@@ -14,8 +15,10 @@ import java.io.PrintWriter;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Makes a snapshot of an append-only file, by letting a bundled server load a copy. Sending the
@@ -23,8 +26,9 @@ import java.util.List;
  * failover would repeat some.
  *
  * @param isForValkey selects the format of hash fields that expire
+ * @param awaitsScripts whether a script in the file may run for any time
  */
-record AofConversion(boolean isForValkey, PrintWriter err) {
+record AofConversion(boolean isForValkey, boolean awaitsScripts, PrintWriter err) {
 
   /** Copies an append-only file into a server's directory. */
   @FunctionalInterface
@@ -41,12 +45,16 @@ record AofConversion(boolean isForValkey, PrintWriter err) {
       "Use another copy if you have one. Otherwise repair a copy, which drops every write after the"
           + " damage, and restore that";
 
-  FileChannel ofFile(BackupFile file) {
-    return convert(
-        file.name(), directory -> Files.copy(file.from(0), directory.resolve(DEFAULT_NAME)));
+  /** A pipe has no path. */
+  BackupFile ofFile(BackupFile file, Optional<Path> path) throws IOException {
+    String description = describe(file.name(), "file", file.size(), path.stream().toList());
+    FileChannel snapshot =
+        convert(
+            file.name(), directory -> Files.copy(file.from(0), directory.resolve(DEFAULT_NAME)));
+    return new BackupFile(file.name(), snapshot, Optional.of(description));
   }
 
-  FileChannel ofDirectory(String name, Path manifestFile) {
+  BackupFile ofDirectory(String name, Path manifestFile) throws IOException {
     AofManifest manifest;
     try {
       manifest = AofManifest.read(manifestFile).withoutHistory();
@@ -61,17 +69,38 @@ record AofConversion(boolean isForValkey, PrintWriter err) {
                 .formatted(name, TextValidator.quoted(part.name())));
       }
     }
-    return convert(
-        name,
-        directory -> {
-          Path parts = Files.createDirectory(directory.resolve("appendonlydir"));
-          for (AofManifest.Part part : manifest.parts()) {
-            try (var in = Files.newInputStream(manifestFile.resolveSibling(part.name()))) {
-              Files.copy(in, parts.resolve(part.name())); // Without a read-only mode.
-            }
-          }
-          Files.write(parts.resolve(DEFAULT_NAME + RestoreSource.MANIFEST), manifest.bytes());
-        });
+    List<Path> files =
+        manifest.parts().stream().map(part -> manifestFile.resolveSibling(part.name())).toList();
+    String description =
+        describe(
+            name,
+            "directory",
+            files.stream().mapToLong(file -> file.toFile().length()).sum(),
+            files);
+    FileChannel snapshot =
+        convert(
+            name,
+            directory -> {
+              Path parts = Files.createDirectory(directory.resolve("appendonlydir"));
+              for (AofManifest.Part part : manifest.parts()) {
+                try (var in = Files.newInputStream(manifestFile.resolveSibling(part.name()))) {
+                  Files.copy(in, parts.resolve(part.name())); // Without a read-only mode.
+                }
+              }
+              Files.write(parts.resolve(DEFAULT_NAME + RestoreSource.MANIFEST), manifest.bytes());
+            });
+    return new BackupFile(name, snapshot, Optional.of(description));
+  }
+
+  private static String describe(String name, String kind, long bytes, List<Path> files) {
+    String modified =
+        files.stream()
+            .map(file -> file.toFile().lastModified())
+            .max(Long::compare)
+            .map(millis -> ", last modified or copied " + Instant.ofEpochSecond(millis / 1_000))
+            .orElse("");
+    return "%s: %s, append-only %s%s, without a checksum"
+        .formatted(name, Amounts.bytes(bytes), kind, modified);
   }
 
   private FileChannel convert(String name, Copy copy) {
@@ -98,6 +127,7 @@ record AofConversion(boolean isForValkey, PrintWriter err) {
     List<String> command = new ArrayList<>(SelfCommandLine.command());
     command.set(command.size() - 1, AofConverter.class.getName());
     command.add(isForValkey ? "valkey" : "redis");
+    command.add(Boolean.toString(awaitsScripts));
     Process server =
         new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true).start();
     List<String> log =

@@ -27,11 +27,15 @@ final class AofConverter extends AppenderBase<ILoggingEvent> {
 
   private final CompletableFuture<Integer> status = new CompletableFuture<>();
 
-  private AofConverter() {}
+  private final boolean awaitsScripts;
 
-  /** Takes the {@code rdb-dialect} as its argument. */
+  private AofConverter(boolean awaitsScripts) {
+    this.awaitsScripts = awaitsScripts;
+  }
+
+  /** Takes the {@code rdb-dialect} and whether to wait for slow scripts as its arguments. */
   public static void main(String[] args) {
-    AofConverter converter = new AofConverter();
+    AofConverter converter = new AofConverter(Boolean.parseBoolean(args[1]));
     Logger root = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
     root.setLevel(Level.WARN);
     root.addAppender(converter);
@@ -59,6 +63,12 @@ final class AofConverter extends AppenderBase<ILoggingEvent> {
   /** A server starts even if a command in the file fails, but a restore must not lack a write. */
   @Override
   protected void append(ILoggingEvent event) {
+    if (!awaitsScripts && event.getFormattedMessage().startsWith("Slow script")) {
+      System.out.println(
+          "a script in the file has run for 5 s, and may never end; add --force to wait for it");
+      status.complete(1);
+      return;
+    }
     boolean isError = event.getLevel().isGreaterOrEqual(Level.ERROR);
     System.out.println((isError ? "" : WARNING) + event.getFormattedMessage());
     if (isError) {

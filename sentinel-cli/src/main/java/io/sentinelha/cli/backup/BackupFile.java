@@ -29,6 +29,7 @@ final class BackupFile implements AutoCloseable {
     void accept(byte[] bytes, int from, int length) throws IOException;
   }
 
+  static final String UNKNOWN_FORMAT = " is neither an RDB file nor an append-only file";
   static final String BY_FILES = "see \"Restore by files\" in the manual's backup.md";
 
   private static final int WINDOW = 256 << 10;
@@ -39,11 +40,17 @@ final class BackupFile implements AutoCloseable {
   private final String name;
   private final FileChannel channel;
   private final long size;
+  private final Optional<String> original;
   private final ByteBuffer window = ByteBuffer.allocate(WINDOW).limit(0);
   private long windowStart;
   private long lastRead;
 
   BackupFile(String name, FileChannel channel) throws IOException {
+    this(name, channel, Optional.empty());
+  }
+
+  BackupFile(String name, FileChannel channel, Optional<String> original) throws IOException {
+    this.original = original;
     this.name = name;
     this.channel = channel;
     this.size = channel.size();
@@ -57,6 +64,11 @@ final class BackupFile implements AutoCloseable {
     return name;
   }
 
+  /** Describes the operator's input, if this is only a snapshot that was made from it. */
+  Optional<String> original() {
+    return original;
+  }
+
   long size() {
     return size;
   }
@@ -65,10 +77,7 @@ final class BackupFile implements AutoCloseable {
   RdbScanner scan() {
     byte[] header = header();
     if (!RdbVersion.hasSignature(header) || header.length < RdbVersion.HEADER_BYTES) {
-      throw new CommandFailedException(
-          name
-              + " is neither an RDB file nor an append-only file"
-              + (size == 0 ? ": it is empty" : ""));
+      throw new CommandFailedException(name + UNKNOWN_FORMAT + (size == 0 ? ": it is empty" : ""));
     }
     try {
       return new RdbScanner(RdbInput.of(from(0), size));

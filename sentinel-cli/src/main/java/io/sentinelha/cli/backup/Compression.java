@@ -14,6 +14,7 @@ import java.nio.channels.FileChannel;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.zip.GZIPInputStream;
 
 /**
@@ -44,20 +45,21 @@ enum Compression {
   }
 
   /** Returns a temporary file with the content. */
-  FileChannel decompress(BackupFile file, PrintWriter err) {
+  FileChannel decompress(BackupFile file, Consumer<byte[]> check, PrintWriter err) {
     try {
       if (this != GZIP) {
-        return runProgram(file, err);
+        return runProgram(file, check, err);
       }
       try (InputStream content = new GZIPInputStream(file.from(0), BUFFER)) {
-        return TemporarySpace.copyOf(content, "decompressing", err);
+        return TemporarySpace.copyOf(content, "decompressing", check, err);
       }
     } catch (IOException e) {
       throw file.damaged(IoReason.of(e));
     }
   }
 
-  private FileChannel runProgram(BackupFile file, PrintWriter err) throws IOException {
+  private FileChannel runProgram(BackupFile file, Consumer<byte[]> check, PrintWriter err)
+      throws IOException {
     String program = name().toLowerCase(Locale.ROOT);
     Process process;
     try {
@@ -72,7 +74,8 @@ enum Compression {
       Thread feeder = new Thread(() -> feed(file, process), "decompress");
       feeder.setDaemon(true);
       feeder.start();
-      FileChannel content = TemporarySpace.copyOf(process.getInputStream(), "decompressing", err);
+      FileChannel content =
+          TemporarySpace.copyOf(process.getInputStream(), "decompressing", check, err);
       String complaint = new String(process.getErrorStream().readAllBytes(), UTF_8).strip();
       if (process.onExit().join().exitValue() != 0) {
         content.close();

@@ -97,8 +97,8 @@ public final class RestoreCommand extends ClientCommand {
   @Option(
       names = "--force",
       description =
-          "Restore even if the data seems to exceed maxmemory, if a value would stall the master, or"
-              + " if FILE is only one part of an append-only directory.")
+          "Restore even if the data seems to exceed maxmemory, if a value would stall the master,"
+              + " if FILE is only one part of an append-only directory, or if a script in it runs for over 5 s.")
   private boolean force;
 
   @Option(names = "--dry-run", description = "Check and print the plan, but change nothing.")
@@ -127,7 +127,9 @@ public final class RestoreCommand extends ClientCommand {
       List<SurveyedNode> nodes = SurveyedNode.all(group);
       scope = scope(group.master(), nodes);
       guard = SourceGuard.of(files.get(0), nodes);
-      aof = new AofConversion(group.master().facts().server().valkeyVersion().isPresent(), err());
+      aof =
+          new AofConversion(
+              group.master().facts().server().valkeyVersion().isPresent(), force, err());
     }
     try (BackupFile file = new RestoreSource(files.get(0), aof, force, err()).open()) {
       BackupContents contents = BackupContents.verify(file, scope, err());
@@ -197,7 +199,7 @@ public final class RestoreCommand extends ClientCommand {
                 .formatted(where, amount(existing.keys(), existing.libraries())));
       }
       List<String> lines = new ArrayList<>();
-      lines.add(describe(file, contents));
+      lines.add(file.original().orElseGet(() -> describe(file, contents)));
       RestoreChecks.Verdict verdict =
           new RestoreChecks(file, contents, scope, force).run(group, dryRun);
       verdict.warnings().forEach(warning -> lines.add("warning: " + warning));

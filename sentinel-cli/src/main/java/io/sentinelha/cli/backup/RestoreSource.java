@@ -13,6 +13,7 @@ import java.io.PrintWriter;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -34,13 +35,15 @@ record RestoreSource(String argument, AofConversion aof, boolean acceptsPart, Pr
     try {
       Optional<Path> manifest = manifest();
       if (manifest.isPresent()) {
-        return new BackupFile(name(), aof.ofDirectory(name(), manifest.get()));
+        return aof.ofDirectory(name(), manifest.get());
       }
       BackupFile file = new BackupFile(name(), channel());
       Optional<Compression> compression = Compression.of(file.header());
       if (compression.isPresent()) {
         try (BackupFile compressed = file) {
-          file = new BackupFile(name(), compression.get().decompress(compressed, err));
+          file =
+              new BackupFile(
+                  name(), compression.get().decompress(compressed, this::requireKnownStart, err));
         }
       }
       return asSnapshot(file);
@@ -76,14 +79,14 @@ record RestoreSource(String argument, AofConversion aof, boolean acceptsPart, Pr
 
   private FileChannel channel() throws IOException {
     if (argument.equals("-")) {
-      return TemporarySpace.copyOf(System.in, "reading", err);
+      return TemporarySpace.copyOf(System.in, "reading", this::requireKnownStart, err);
     }
     Path path = Path.of(argument);
     if (Files.isRegularFile(path)) {
       return FileChannel.open(path);
     }
     try (InputStream pipe = Files.newInputStream(path)) {
-      return TemporarySpace.copyOf(pipe, "reading", err);
+      return TemporarySpace.copyOf(pipe, "reading", this::requireKnownStart, err);
     }
   }
 
@@ -92,7 +95,10 @@ record RestoreSource(String argument, AofConversion aof, boolean acceptsPart, Pr
     try {
       requireWhole(file);
       if (isAppendOnlyFile(file)) {
-        return new BackupFile(name(), aof.ofFile(file));
+        return aof.ofFile(
+            file,
+            Optional.of(Path.of(argument))
+                .filter(path -> !argument.equals("-") && Files.isRegularFile(path)));
       }
       isReturned = true;
       return file;
@@ -103,14 +109,29 @@ record RestoreSource(String argument, AofConversion aof, boolean acceptsPart, Pr
     }
   }
 
-  private void requireWhole(BackupFile file) {
-    String start = new String(file.read(0, (int) Math.min(file.size(), 512)), ISO_8859_1);
-    boolean isSnapshot = RdbVersion.hasSignature(file.header());
+  /** A wrong input must not fill the temporary directory first. */
+  private void requireKnownStart(byte[] start) {
+    byte[] header = Arrays.copyOf(start, RdbVersion.HEADER_BYTES);
+    if (!RdbVersion.hasSignature(header)
+        && !hasCommands(header)
+        && Compression.of(header).isEmpty()) {
+      requireNoArchive(new String(start, ISO_8859_1), false);
+      throw new CommandFailedException(name() + BackupFile.UNKNOWN_FORMAT);
+    }
+  }
+
+  private void requireNoArchive(String start, boolean isSnapshot) {
     if (start.startsWith("PK")
         || (!isSnapshot && start.startsWith(TAR_SIGNATURE, TAR_SIGNATURE_AT))) {
       throw new CommandFailedException(
           name() + " is an archive. Unpack it, and name the RDB file or the append-only directory");
     }
+  }
+
+  private void requireWhole(BackupFile file) {
+    String start = new String(file.read(0, (int) Math.min(file.size(), 512)), ISO_8859_1);
+    boolean isSnapshot = RdbVersion.hasSignature(file.header());
+    requireNoArchive(start, isSnapshot);
     // A replica may turn the file of a full sync into its base, so the mark alone is not enough.
     boolean isPart =
         start.startsWith("file ")
@@ -130,6 +151,10 @@ record RestoreSource(String argument, AofConversion aof, boolean acceptsPart, Pr
     if (RdbVersion.hasSignature(file.header())) {
       return file.auxiliaryFields().filter(RdbScanner::isAofPreamble).isPresent();
     }
-    return new String(file.header(), ISO_8859_1).matches("(?s)(\\*\\d|#TS:|#REPL).*");
+    return hasCommands(file.header());
+  }
+
+  private static boolean hasCommands(byte[] header) {
+    return new String(header, ISO_8859_1).matches("(?s)(\\*\\d|#TS:|#REPL).*");
   }
 }

@@ -12,6 +12,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** The place for inputs that a restore cannot read several times as they are. */
 final class TemporarySpace {
@@ -30,11 +31,16 @@ final class TemporarySpace {
   /**
    * Copies to a file without a name, which ends with the process.
    *
+   * @param check sees the start of a long input before anything is written, and may throw
    * @throws IOException if the input fails
    */
-  static FileChannel copyOf(InputStream in, String label, PrintWriter err) throws IOException {
+  static FileChannel copyOf(InputStream in, String label, Consumer<byte[]> check, PrintWriter err)
+      throws IOException {
     byte[] chunk = new byte[CHUNK];
-    int count = in.read(chunk);
+    int count = in.readNBytes(chunk, 0, CHUNK);
+    if (count == CHUNK) {
+      check.accept(chunk);
+    }
     FileChannel copy = create();
     try (ProgressBar bar = ProgressBar.of(err, label, ProgressBar.UNKNOWN_TOTAL)) {
       for (long total = 0; count >= 0; count = in.read(chunk)) {
