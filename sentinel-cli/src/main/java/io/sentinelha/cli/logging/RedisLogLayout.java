@@ -80,27 +80,16 @@ final class RedisLogLayout extends LayoutBase<ILoggingEvent> {
   /** Returns the message and its key-value pairs as a single line. */
   static String message(ILoggingEvent event) {
     StringBuilder text = new StringBuilder();
-    appendPrintable(text, event.getFormattedMessage());
+    text.append(event.getFormattedMessage());
     List<KeyValuePair> pairs = event.getKeyValuePairs();
     if (pairs != null) {
       for (KeyValuePair pair : pairs) {
         text.append(' ').append(pair.key).append('=');
-        appendPrintable(text, TextValidator.quoted(String.valueOf(pair.value)));
+        text.append(TextValidator.quoted(String.valueOf(pair.value)));
       }
     }
-    return text.toString();
-  }
-
-  /** Escapes control characters, so that untrusted input cannot forge a log line. */
-  private static void appendPrintable(StringBuilder line, String text) {
-    for (int i = 0; i < text.length(); i++) {
-      char c = text.charAt(i);
-      if (Character.isISOControl(c)) {
-        line.append(String.format(Locale.ROOT, "\\x%02x", (int) c));
-      } else {
-        line.append(c);
-      }
-    }
+    // Untrusted input must not forge a line, or reverse its direction.
+    return TextValidator.visible(text.toString());
   }
 
   private static String levelName(Level level) {

@@ -96,6 +96,11 @@ final class RedisLogLayoutTest {
         .startsWith("a \"b\" \\\njava.lang.IllegalStateException: why");
   }
 
+  @Test
+  void aNameCannotReverseTheRestOfItsLine() {
+    assertThat(line(event(Level.INFO, "+sdown master a\u202eb"))).contains("a\\u202eb");
+  }
+
   private static String line(LoggingEvent event) {
     return new RedisLogLayout(LogFormat.LEGACY, LogTimestampFormat.LEGACY, "sentinel")
         .doLayout(event);

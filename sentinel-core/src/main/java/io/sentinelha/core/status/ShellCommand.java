@@ -1,10 +1,12 @@
 package io.sentinelha.core.status;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
 import io.sentinelha.core.engine.Endpoint;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -16,6 +18,9 @@ import java.util.stream.Stream;
 public record ShellCommand(List<Argument> arguments, Optional<Endpoint> node) {
 
   private static final Pattern NEEDS_NO_QUOTES = Pattern.compile("[\\w.:@/,=+-]+");
+
+  /** Characters that a name may have, and that would hide or reorder the text of a command. */
+  private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cf}\\p{Zl}\\p{Zp}]+");
 
   /** One argument, or the place of the connection options. */
   public sealed interface Argument {
@@ -80,7 +85,20 @@ public record ShellCommand(List<Argument> arguments, Optional<Endpoint> node) {
   private static String quote(String argument) {
     return NEEDS_NO_QUOTES.matcher(argument).matches()
         ? argument
-        : "'" + argument.replace("'", "'\\''") + "'";
+        : "'"
+            + INVISIBLE
+                .matcher(argument.replace("'", "'\\''"))
+                .replaceAll(found -> Matcher.quoteReplacement(spelled(found.group())))
+            + "'";
+  }
+
+  /** Leaves the quotes for a printf, because dash has no $'...'. */
+  private static String spelled(String invisible) {
+    StringBuilder octal = new StringBuilder();
+    for (byte b : invisible.getBytes(UTF_8)) {
+      octal.append('\\').append(Integer.toOctalString(b & 0xff));
+    }
+    return "'\"$(printf '" + octal + "')\"'";
   }
 
   /** The line to type. */
