@@ -16,6 +16,7 @@ public final class CommandFailedException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   private final int status;
+  private final boolean isLate;
 
   /** With the status {@link #FAILED}. */
   public CommandFailedException(String text) {
@@ -23,8 +24,13 @@ public final class CommandFailedException extends RuntimeException {
   }
 
   public CommandFailedException(int status, String text) {
+    this(status, text, false);
+  }
+
+  CommandFailedException(int status, String text, boolean isLate) {
     super(text, null, false, false);
     this.status = status;
+    this.isLate = isLate;
   }
 
   public static CommandFailedException invalidConfig(@Nullable String why) {
@@ -41,6 +47,11 @@ public final class CommandFailedException extends RuntimeException {
 
   public int status() {
     return status;
+  }
+
+  /** Whether a supervisor accepted the connection, and then did not answer in time. */
+  public boolean isLate() {
+    return isLate;
   }
 
   public String text() {

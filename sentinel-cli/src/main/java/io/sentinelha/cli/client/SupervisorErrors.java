@@ -5,6 +5,7 @@ import io.sentinelha.core.engine.TextValidator;
 import io.sentinelha.resp.RespValue;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import javax.net.ssl.SSLHandshakeException;
 
@@ -29,7 +30,9 @@ record SupervisorErrors(Endpoint address, String origin) {
             + " ("
             + Connection.reason(e)
             + ")"
-            + (origin.isEmpty() ? "" : advice));
+            + (origin.isEmpty() ? "" : advice),
+        // The JDK has one exception for both timeouts.
+        e instanceof SocketTimeoutException && Connection.reason(e).startsWith("Read"));
   }
 
   CommandFailedException rejected(RespValue.ErrorReply error) {

@@ -44,7 +44,10 @@ final class Diagnosis {
     }
     survey.reports().forEach(diagnosis::supervisor);
     diagnosis.compareVersions(survey.reports());
-    survey.silent().forEach(diagnosis::notChecked);
+    List<String> unchecked = survey.unchecked();
+    survey
+        .silent()
+        .forEach((address, why) -> diagnosis.notChecked(address, why, unchecked.contains(address)));
     return diagnosis.found.stream().sorted(DiagnosticFinding.WORST_FIRST).toList();
   }
 
@@ -73,13 +76,15 @@ final class Diagnosis {
     }
   }
 
-  private void notChecked(String address, CommandFailedException why) {
+  private void notChecked(String address, CommandFailedException why, boolean countsAsUp) {
     String text = "supervisor " + address + " was not checked: " + why.text();
     String remedy =
         why.status() == CommandFailedException.FAILED
             ? "none if it is a Redis Sentinel; otherwise upgrade it"
             : "check it from its own machine";
-    add("", FindingCode.NOT_ASKED.advice(text, remedy));
+    // One that this machine cannot reach at all may only be behind a firewall.
+    boolean isLate = countsAsUp && why.isLate();
+    add("", FindingCode.NOT_ASKED.of(isLate ? Severity.WARNING : Severity.ADVICE, text, remedy));
   }
 
   private void merge(String name, List<SupervisorMasterView> views, boolean haveAllAnswered) {
@@ -104,6 +109,9 @@ final class Diagnosis {
     }
     for (Map<String, DiagnosticFinding> bySupervisor : byKey.values()) {
       DiagnosticFinding problem = bySupervisor.values().iterator().next();
+      if (problem.is(FindingCode.NOT_COMPARED) && bySupervisor.size() < views.size()) {
+        continue; // Another supervisor has compared the nodes, or reports a fault of the group.
+      }
       found.add(
           bySupervisor.size() == views.size()
               ? problem

@@ -11,9 +11,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -26,7 +28,7 @@ record GroupStatusReplies(
     List<SupervisorStatusReply> reports, Map<String, CommandFailedException> silent) {
 
   /** A peer that hangs must not hold up the report. */
-  private static final Duration PEER_TIMEOUT = Duration.ofSeconds(3);
+  private static final Duration PEER_TIMEOUT = Duration.ofSeconds(5);
 
   /** One master as one supervisor sees it. */
   record SupervisorMasterView(SupervisorStatusReply reply, GroupStatus master) {
@@ -83,6 +85,18 @@ record GroupStatusReplies(
       silent.put(address, e);
       return Optional.empty();
     }
+  }
+
+  /** The supervisors without a status that no other one reports as down. */
+  List<String> unchecked() {
+    Set<String> down =
+        reports.stream()
+            .flatMap(report -> report.masters().stream())
+            .flatMap(master -> master.supervisors().stream())
+            .filter(GroupStatus.Peer::isDown)
+            .map(GroupStatus.Peer::address)
+            .collect(Collectors.toSet());
+    return silent.keySet().stream().filter(address -> !down.contains(address)).toList();
   }
 
   /** Returns the views of each master, the one with the highest epoch first. */

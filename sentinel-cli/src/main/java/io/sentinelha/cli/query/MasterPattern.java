@@ -3,9 +3,13 @@ package io.sentinelha.cli.query;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.sentinelha.cli.client.CommandFailedException;
+import io.sentinelha.cli.client.GroupStatus;
 import io.sentinelha.core.engine.TextValidator;
+import io.sentinelha.core.status.FindingCode;
 import io.sentinelha.resp.Bytes;
 import io.sentinelha.resp.Glob;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /** Selects masters by a pattern such as {@code shop.*}, in the syntax of SENTINEL RESET. */
@@ -32,12 +36,23 @@ record MasterPattern(Predicate<String> names) {
     return new MasterPattern(names);
   }
 
-  /** The reply without the other masters, also in its JSON. */
+  /** The reply without the other masters and the refusals by their nodes, also in its JSON. */
   SupervisorStatusReply select(SupervisorStatusReply reply) {
     ObjectNode all = (ObjectNode) reply.status().json();
     ObjectNode json = all.objectNode().setAll(all);
     ArrayNode kept = json.putArray("masters");
-    reply.masters().stream().filter(m -> names.test(m.name())).forEach(m -> kept.add(m.json()));
+    Set<String> members = new HashSet<>();
+    for (GroupStatus group : reply.masters()) {
+      if (names.test(group.name())) {
+        kept.add(group.json());
+        group.nodes().forEach(node -> members.add(node.address()));
+        group.supervisors().forEach(peer -> members.add(peer.address()));
+      }
+    }
+    ArrayNode own = json.putArray("findings");
+    reply.status().findings().stream()
+        .filter(f -> !f.is(FindingCode.REFUSED) || members.contains(f.subject()))
+        .forEach(f -> own.add(f.json()));
     return new SupervisorStatusReply(reply.address(), json, reply.clockAheadMillis());
   }
 }

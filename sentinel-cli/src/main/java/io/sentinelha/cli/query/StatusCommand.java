@@ -87,6 +87,10 @@ public final class StatusCommand extends ClientCommand {
     } else if (overview.isNeeded()) {
       text.roles(survey);
       overview.print(text);
+      if (!survey.unchecked().isEmpty()) {
+        text.paragraph(
+            "supervisors that were not checked: " + String.join(", ", survey.unchecked()));
+      }
       text.versions(survey);
     } else {
       text.roles(survey);

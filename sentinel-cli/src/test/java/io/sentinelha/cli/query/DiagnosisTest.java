@@ -1,14 +1,24 @@
 package io.sentinelha.cli.query;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.sentinelha.cli.client.CommandFailedException;
 import io.sentinelha.cli.client.RemedyConnection;
+import io.sentinelha.cli.client.SupervisorClient;
+import io.sentinelha.core.status.FindingCode;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** The first supervisor reports a disagreement, which it has seen in hellos. */
@@ -53,6 +63,26 @@ final class DiagnosisTest {
     assertThat(diagnose("x:1", Map.of()))
         .extracting(found -> found.finding().code())
         .containsExactly("master-is-replica");
+  }
+
+  @Test
+  void aSupervisorThatAnswersLateIsAWarning(@TempDir Path directory) throws IOException {
+    try (ServerSocket hung = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      SupervisorClient peer =
+          SupervisorClient.ofProfile(
+              Files.writeString(
+                  directory.resolve("profile"), "supervisors 127.0.0.1:" + hung.getLocalPort()));
+      CommandFailedException late =
+          (CommandFailedException)
+              catchThrowable(() -> peer.status(Duration.ofMillis(500), Optional.empty()));
+
+      assertThat(
+              diagnose(
+                  "x:1", Map.of("c:1", late, "d:1", new CommandFailedException("unknown command"))))
+          .filteredOn(found -> found.is(FindingCode.NOT_ASKED))
+          .extracting(DiagnosticFinding::label)
+          .containsExactly("warning", "advice");
+    }
   }
 
   @Test

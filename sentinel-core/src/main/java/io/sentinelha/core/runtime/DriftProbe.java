@@ -6,25 +6,34 @@ import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.core.info.NodeFacts;
+import io.sentinelha.core.link.Answer;
 import io.sentinelha.core.status.Finding;
+import io.sentinelha.core.status.FindingCode;
+import io.sentinelha.core.status.HealthReport;
 import io.sentinelha.core.status.Observations;
 import io.sentinelha.core.status.Precheck;
 import io.sentinelha.core.status.RemedyCommands;
 import io.sentinelha.core.status.nodeconfig.DriftFindings;
 import io.sentinelha.core.status.nodeconfig.DriftFindings.NodeReplies;
 import io.sentinelha.core.status.nodeconfig.SettingDrift.NodeSettings;
+import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the settings and users of data nodes when a status is requested. It keeps only the
@@ -34,7 +43,6 @@ final class DriftProbe {
 
   private static final List<String> SETTINGS = List.of("CONFIG", "GET", "*");
   private static final List<String> USERS = List.of("ACL", "LIST");
-  private static final long TIMEOUT_MILLIS = 1_500;
 
   /** A finding should end soon after its remedy. */
   private static final long RECHECK_MILLIS = 1_000;
@@ -42,73 +50,156 @@ final class DriftProbe {
   /** The replies are large, and share their connections with the pings. */
   private static final int MAX_GROUPS_AT_ONCE = 20;
 
+  /** Extends every age for each group of a large request, which limits the rate of readings. */
+  private static final long MILLIS_PER_GROUP = 50;
+
+  /** Sends a command to a node. The future completes in any case, if need be without a reply. */
+  @FunctionalInterface
+  interface Nodes {
+    CompletableFuture<Answer<List<String>>> ask(NodeView node, List<String> command);
+  }
+
+  /**
+   * @param silent the nodes that did not answer; an error counts as an answer
+   */
   private record Result(
-      List<Endpoint> compared, AcceptedDifferences accepted, List<Finding> findings) {}
+      long at,
+      List<Endpoint> compared,
+      Set<Endpoint> silent,
+      AcceptedDifferences accepted,
+      List<Finding> findings) {}
 
-  private record Reading(long at, CompletableFuture<?> done) {}
+  private record Reading(
+      PrimaryView group, Observations observed, CompletableFuture<Boolean> done) {}
 
-  private final Supplier<NodeProbe> nodes;
+  private final Nodes nodes;
   private final LongSupplier clock;
-  private final Map<String, Reading> readings = new HashMap<>();
+  private final Map<String, Reading> unfinished = new HashMap<>();
+  private final Deque<String> queued = new ArrayDeque<>();
   private final Map<String, Result> results = new ConcurrentHashMap<>();
 
-  DriftProbe(Supplier<NodeProbe> nodes, LongSupplier clock) {
+  DriftProbe(Nodes nodes, LongSupplier clock) {
     this.nodes = nodes;
     this.clock = clock;
   }
 
-  /** Reads those of the groups whose last reading is too old, the oldest first. */
+  /** The age that a request for so many groups accepts in place of this one. */
+  static long scaled(long ageMillis, int groups) {
+    return ageMillis + Math.max(0, groups - MAX_GROUPS_AT_ONCE) * MILLIS_PER_GROUP;
+  }
+
+  /** Reads all of the groups whose last reading is too old, a few at a time. */
   synchronized CompletableFuture<?> refresh(
       SupervisorView view,
       Collection<PrimaryView> groups,
       long maxAgeMillis,
       Supplier<Observations> observed) {
-    readings.keySet().retainAll(view.primaries().keySet());
     results.keySet().retainAll(view.primaries().keySet());
-    long now = clock.getAsLong();
     List<PrimaryView> due =
-        groups.stream()
-            .filter(group -> isDue(group, now, maxAgeMillis))
-            .sorted(Comparator.comparingLong(this::readAt))
-            .limit(MAX_GROUPS_AT_ONCE)
-            .toList();
+        groups.stream().filter(group -> isDue(group, maxAgeMillis, groups.size())).toList();
     if (!due.isEmpty()) {
       Observations observations = observed.get();
-      due.forEach(group -> readings.put(group.name(), new Reading(now, read(group, observations))));
+      for (PrimaryView group : due) {
+        unfinished.put(group.name(), new Reading(group, observations, new CompletableFuture<>()));
+        queued.add(group.name());
+      }
     }
-    return CompletableFuture.allOf(
-        groups.stream()
-            .flatMap(group -> Optional.ofNullable(readings.get(group.name())).stream())
-            .map(Reading::done)
-            .toArray(CompletableFuture<?>[]::new));
+    if (groups.size() == 1) { // It does not wait for a sweep over all groups.
+      groups.stream().map(PrimaryView::name).filter(queued::remove).forEach(queued::addFirst);
+    }
+    CompletableFuture<?> done =
+        CompletableFuture.allOf(
+            groups.stream()
+                .flatMap(group -> Optional.ofNullable(unfinished.get(group.name())).stream())
+                .map(Reading::done)
+                .toArray(CompletableFuture<?>[]::new));
+    startQueued();
+    return done;
   }
 
-  private boolean isDue(PrimaryView group, long now, long maxAgeMillis) {
-    long oldest =
-        now - (findings(group).isEmpty() ? maxAgeMillis : Math.min(maxAgeMillis, RECHECK_MILLIS));
-    Reading last = readings.get(group.name());
-    return last == null
-        || (last.done().isDone() && (last.at() < oldest || current(group).isEmpty()));
+  private boolean isDue(PrimaryView group, long maxAgeMillis, int groups) {
+    boolean isClean =
+        current(group).filter(r -> r.findings().isEmpty() && r.silent().isEmpty()).isPresent();
+    long age = isClean ? maxAgeMillis : Math.min(maxAgeMillis, RECHECK_MILLIS);
+    return !unfinished.containsKey(group.name()) && !wasRead(group, scaled(age, groups));
   }
 
-  private long readAt(PrimaryView group) {
-    Reading last = readings.get(group.name());
-    return last == null ? Long.MIN_VALUE : last.at();
+  /** Whether the group's present nodes were asked within this time. */
+  boolean wasRead(PrimaryView group, long millis) {
+    return current(group).filter(result -> clock.getAsLong() - result.at() <= millis).isPresent();
+  }
+
+  @SuppressWarnings("FutureReturnValueIgnored") // finish handles a failure.
+  private void startQueued() {
+    while (!queued.isEmpty() && unfinished.size() - queued.size() < MAX_GROUPS_AT_ONCE) {
+      Reading reading = Objects.requireNonNull(unfinished.get(queued.remove()));
+      read(reading.group(), reading.observed())
+          .whenCompleteAsync((any, failure) -> finish(reading, failure));
+    }
+  }
+
+  private void finish(Reading reading, @Nullable Throwable failure) {
+    synchronized (this) {
+      unfinished.remove(reading.group().name());
+      startQueued();
+    }
+    if (failure == null) {
+      reading.done().complete(true);
+    } else {
+      reading.done().completeExceptionally(failure);
+    }
   }
 
   private CompletableFuture<?> read(PrimaryView group, Observations observed) {
-    List<Endpoint> compared = addresses(group);
-    return compare(group, true, drift(group, observed)::findings)
+    long at = clock.getAsLong();
+    Set<Endpoint> silent = ConcurrentHashMap.newKeySet();
+    return compare(group, true, silent::add, drift(group, observed)::findings)
         .thenAccept(
             findings ->
                 results.put(
                     group.name(),
-                    new Result(compared, group.settings().acceptedDifferences(), findings)));
+                    new Result(
+                        at,
+                        addresses(group),
+                        silent,
+                        group.settings().acceptedDifferences(),
+                        findings)));
   }
 
   /** The last findings, unless the running nodes or the accepted differences have changed since. */
   List<Finding> findings(PrimaryView group) {
     return current(group).map(Result::findings).orElse(List.of());
+  }
+
+  /** Adds a finding to each group that would count as healthy without a reading of this age. */
+  HealthReport markUnchecked(HealthReport report, long millis) {
+    Set<String> healthy =
+        report.masters().stream()
+            .filter(verdict -> verdict.cause().isEmpty())
+            .map(verdict -> verdict.master().name())
+            .collect(Collectors.toSet());
+    return report.with(
+        group ->
+            healthy.contains(group.name())
+                ? notCompared(group, millis).stream().toList()
+                : List.of());
+  }
+
+  private Optional<Finding> notCompared(PrimaryView group, long millis) {
+    String silent =
+        current(group).stream()
+            .flatMap(result -> result.silent().stream())
+            .map(Endpoint::toString)
+            .sorted()
+            .collect(Collectors.joining(", "));
+    if (comparable(group).isEmpty() || (silent.isEmpty() && wasRead(group, millis))) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        FindingCode.NOT_COMPARED.warning(
+            "the nodes' settings and users were not compared"
+                + (silent.isEmpty() ? " yet" : ": no reply from " + silent),
+            "ask again in a few seconds; if this lasts, check the load of the nodes and the supervisors"));
   }
 
   private Optional<Result> current(PrimaryView group) {
@@ -118,7 +209,7 @@ final class DriftProbe {
   }
 
   CompletableFuture<List<Precheck.Item>> precheck(PrimaryView group, Observations observed) {
-    return compare(group, false, drift(group, observed)::precheck);
+    return compare(group, false, silent -> {}, drift(group, observed)::precheck);
   }
 
   private static DriftFindings drift(PrimaryView group, Observations observed) {
@@ -148,9 +239,10 @@ final class DriftProbe {
   private <T> CompletableFuture<List<T>> compare(
       PrimaryView group,
       boolean withUsers,
+      Consumer<Endpoint> onSilence,
       BiFunction<NodeReplies, List<NodeReplies>, List<T>> comparison) {
     List<CompletableFuture<NodeReplies>> asked =
-        comparable(group).stream().map(node -> ask(node, withUsers)).toList();
+        comparable(group).stream().map(node -> ask(node, withUsers, onSilence)).toList();
     if (asked.isEmpty()) {
       return CompletableFuture.completedFuture(List.of());
     }
@@ -162,10 +254,13 @@ final class DriftProbe {
             });
   }
 
-  private CompletableFuture<NodeReplies> ask(NodeView node, boolean withUsers) {
-    return query(node, SETTINGS)
+  private CompletableFuture<NodeReplies> ask(
+      NodeView node, boolean withUsers, Consumer<Endpoint> onSilence) {
+    return query(node, SETTINGS, onSilence)
         .thenCombine(
-            withUsers ? query(node, USERS) : CompletableFuture.completedFuture(List.<String>of()),
+            withUsers
+                ? query(node, USERS, onSilence)
+                : CompletableFuture.completedFuture(List.<String>of()),
             (pairs, users) -> {
               Map<String, String> settings = new HashMap<>();
               for (int i = 0; i + 1 < pairs.size(); i += 2) {
@@ -181,9 +276,16 @@ final class DriftProbe {
             });
   }
 
-  private CompletableFuture<List<String>> query(NodeView node, List<String> command) {
-    CompletableFuture<List<String>> reply = new CompletableFuture<>();
-    nodes.get().send(node.address(), command, value -> reply.complete(value.orElse(List.of())));
-    return reply.completeOnTimeout(List.of(), TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+  private CompletableFuture<List<String>> query(
+      NodeView node, List<String> command, Consumer<Endpoint> onSilence) {
+    return nodes
+        .ask(node, command)
+        .thenApply(
+            answer -> {
+              if (answer.value().isEmpty() && answer.error().isEmpty()) {
+                onSilence.accept(node.address());
+              }
+              return answer.value().orElse(List.of());
+            });
   }
 }

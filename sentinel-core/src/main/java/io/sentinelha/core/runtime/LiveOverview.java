@@ -63,6 +63,12 @@ final class LiveOverview implements Overview, AutoCloseable {
   private static final long FLEET_CONFIG_MILLIS = 10_000;
   private static final long SCRAPED_DRIFT_MILLIS = 60_000;
   private static final long SCRAPE_WAIT_MILLIS = 25;
+  private static final long FIRST_READING_MILLIS = 1_500;
+
+  /** Older readings prove nothing. A scrape sees the reading that an earlier scrape has started. */
+  private static final long SCRAPED_EXPIRY_MILLIS = 300_000;
+
+  private static final long EXPIRY_MILLIS = 20_000;
 
   /** Redis acknowledges once a second. */
   private static final long PROOF_MILLIS = Confirmations.BEHIND_MILLIS + 500;
@@ -112,7 +118,7 @@ final class LiveOverview implements Overview, AutoCloseable {
     this.history = history;
     this.process = process;
     this.healthProbe = new HealthProbe(probe, clock);
-    this.drift = new DriftProbe(probe, clock);
+    this.drift = new DriftProbe((node, command) -> probe.get().ask(node, command), clock);
     this.probe = probe;
     this.writePath =
         new WritePathProbe(this::view, (node, words) -> probe.get().request(node, words), clock);
@@ -148,6 +154,20 @@ final class LiveOverview implements Overview, AutoCloseable {
   @Override
   public CompletableFuture<String> status(Optional<String> name) {
     Collection<String> names = name.map(Set::of).orElseGet(() -> view().primaries().keySet());
+    return readUnknownSettings(names).thenCompose(any -> statusOf(names));
+  }
+
+  /** Waits without the background thread, which hooks and switchovers need too. */
+  private CompletableFuture<?> readUnknownSettings(Collection<String> names) {
+    long age = DriftProbe.scaled(FLEET_CONFIG_MILLIS, names.size());
+    List<PrimaryView> unknown =
+        select(view(), names).stream().filter(group -> !drift.wasRead(group, age)).toList();
+    return drift
+        .refresh(view(), unknown, 0, () -> process.observe(view(), Map.of(), false))
+        .completeOnTimeout(null, FIRST_READING_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  private CompletableFuture<String> statusOf(Collection<String> names) {
     return afterInfo(
         names.size() <= MAX_REFRESHED ? names : List.of(),
         () ->
@@ -187,11 +207,15 @@ final class LiveOverview implements Overview, AutoCloseable {
     SupervisorView current = seen.view();
     Observations observed =
         process.observe(current, Map.of(), withAdvice).with(evidence(current, names));
-    return HealthReport.of(current, select(current, names), seen.at(), observed)
-        .with(m -> HealthChecks.ofLink(current, m, seen.at(), observed, seen.standby(m.name())))
-        .with(drift::findings)
-        .with(group -> writePath.findings(group, observed))
-        .with(process::rejectedHellos);
+    HealthReport report =
+        HealthReport.of(current, select(current, names), seen.at(), observed)
+            .with(m -> HealthChecks.ofLink(current, m, seen.at(), observed, seen.standby(m.name())))
+            .with(drift::findings)
+            .with(group -> writePath.findings(group, observed))
+            .with(process::rejectedHellos);
+    long expiry =
+        DriftProbe.scaled(withAdvice ? EXPIRY_MILLIS : SCRAPED_EXPIRY_MILLIS, names.size());
+    return SelfCheck.withoutOtherGroups(drift.markUnchecked(report, expiry));
   }
 
   /** Call it every second: a status needs the offsets from before it was asked for. */

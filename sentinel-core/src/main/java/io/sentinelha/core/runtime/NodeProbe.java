@@ -79,7 +79,7 @@ record NodeProbe(LettuceLinks links, Executor engineThread) {
     return ask(node, words).thenApply(Answer::value);
   }
 
-  private CompletableFuture<Answer<List<String>>> ask(NodeView node, List<String> words) {
+  CompletableFuture<Answer<List<String>>> ask(NodeView node, List<String> words) {
     CompletableFuture<Answer<List<String>>> reply = new CompletableFuture<>();
     if (node.isDown()) {
       reply.complete(Answer.none());

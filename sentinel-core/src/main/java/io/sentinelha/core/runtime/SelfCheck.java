@@ -8,8 +8,11 @@ import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PeerView;
+import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.core.status.Finding;
 import io.sentinelha.core.status.FindingCode;
+import io.sentinelha.core.status.HealthReport;
+import io.sentinelha.core.status.HealthVerdict;
 import io.sentinelha.core.status.Remedy;
 import io.sentinelha.core.status.ShellCommand;
 import io.sentinelha.core.status.health.Rejections;
@@ -20,6 +23,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -54,12 +59,30 @@ final class SelfCheck {
   List<Finding> faults(SupervisorView view, Map<Endpoint, String> refusals) {
     List<Finding> found = new ArrayList<>();
     duplicateId.map(SelfCheck::sameId).ifPresent(found::add);
-    for (Endpoint node : addresses(view).filter(refusals::containsKey).distinct().toList()) {
+    for (Endpoint node :
+        addresses(view.primaries().values().stream())
+            .filter(refusals::containsKey)
+            .distinct()
+            .toList()) {
       String refusal = refusals.getOrDefault(node, "");
       String text = "is refused by " + node + ": " + refusal;
       found.add(FindingCode.REFUSED.warning(text, Rejections.remedy(refusal)).about(node));
     }
     return found;
+  }
+
+  /** Drops the refusals by nodes and peers of groups that the report is not about. */
+  static HealthReport withoutOtherGroups(HealthReport report) {
+    Set<String> members =
+        addresses(report.masters().stream().map(HealthVerdict::master))
+            .map(Endpoint::toString)
+            .collect(Collectors.toSet());
+    List<Finding> own =
+        report.own().stream()
+            .filter(f -> !FindingCode.REFUSED.is(f) || members.contains(f.subject()))
+            .toList();
+    return new HealthReport(
+        report.view(), report.now(), report.connection(), own, report.masters());
   }
 
   private static Finding sameId(String other) {
@@ -129,12 +152,11 @@ final class SelfCheck {
                     .with("--state-dir", stateDirectory.toString(), "-o", path, path)));
   }
 
-  private static Stream<Endpoint> addresses(SupervisorView view) {
-    return view.primaries().values().stream()
-        .flatMap(
-            m ->
-                Stream.concat(
-                    m.nodes().map(NodeView::address), m.peers().stream().map(PeerView::address)));
+  private static Stream<Endpoint> addresses(Stream<PrimaryView> groups) {
+    return groups.flatMap(
+        m ->
+            Stream.concat(
+                m.nodes().map(NodeView::address), m.peers().stream().map(PeerView::address)));
   }
 
   private static boolean isSwapped() {

@@ -232,6 +232,10 @@ public enum FindingCode {
       Section.NODE,
       "A replica's ACL users differ from the master's.",
       "Run `sentinel copy-config`, or [accept the difference](settings.md#accept-a-difference)."),
+  NOT_COMPARED(
+      Section.NODE,
+      "The nodes' settings and users could not be read in time, so the group does not count as healthy.",
+      "Ask again. If it lasts, check the load of the nodes and the supervisors."),
   LOGIN_MISSING(
       Section.NODE,
       "The master requires a password that its replicas or supervisors lack. Only their open connections still work.",
@@ -460,7 +464,7 @@ public enum FindingCode {
       Section.COMPARISON, "The supervisors run different versions.", "Finish the upgrade."),
   NOT_ASKED(
       Section.COMPARISON,
-      "A supervisor did not give its status to the command.",
+      "A supervisor did not give its status to the command. It is a warning if it accepted the connection, and did not answer in time.",
       "Check it from its own machine."),
   CLOCK(
       Section.COMPARISON,

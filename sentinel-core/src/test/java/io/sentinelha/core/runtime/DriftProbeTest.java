@@ -1,0 +1,97 @@
+package io.sentinelha.core.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.SupervisorView;
+import io.sentinelha.core.engine.machine.EngineFixture;
+import io.sentinelha.core.link.Answer;
+import io.sentinelha.core.status.Finding;
+import io.sentinelha.core.status.HealthReport;
+import io.sentinelha.core.status.HealthVerdict;
+import io.sentinelha.core.status.Observations;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+
+/** A fleet is read a few groups at a time, and a report covers exactly what was read. */
+final class DriftProbeTest {
+
+  private static final int GROUPS = 50;
+  private static final long AGE_MILLIS = 10_000;
+
+  private final AtomicLong clock = new AtomicLong();
+  private final Set<Endpoint> asked = ConcurrentHashMap.newKeySet();
+  private final CompletableFuture<Answer<List<String>>> reply = new CompletableFuture<>();
+  private final DriftProbe probe =
+      new DriftProbe(
+          (node, command) -> {
+            asked.add(node.address());
+            return reply;
+          },
+          clock::get);
+  private final SupervisorView view = fleet();
+
+  private static SupervisorView fleet() {
+    EngineFixture engine = EngineFixture.fresh();
+    for (int i = 1; i < GROUPS; i++) {
+      engine.feed(new Event.Monitor(i, "g" + i, new Endpoint("10.0.1." + i, 6379), 1));
+    }
+    return engine.view();
+  }
+
+  private CompletableFuture<?> refresh() {
+    return probe.refresh(view, view.primaries().values(), AGE_MILLIS, () -> Observations.NONE);
+  }
+
+  private List<String> unchecked() {
+    List<HealthVerdict> healthy =
+        view.primaries().values().stream()
+            .map(group -> new HealthVerdict(group, List.of()))
+            .toList();
+    return probe
+        .markUnchecked(new HealthReport(view, 0, "", List.of(), healthy), AGE_MILLIS)
+        .inOrder()
+        .stream()
+        .map(Finding::text)
+        .toList();
+  }
+
+  @Test
+  void oneRequestReadsEveryGroupAndItsResultsExpire() {
+    CompletableFuture<?> done = refresh();
+    assertThat(asked).hasSize(20);
+    assertThat(unchecked()).hasSize(GROUPS);
+
+    reply.complete(new Answer<>(Optional.of(List.of()), Optional.empty()));
+    done.join();
+    assertThat(asked).hasSize(GROUPS);
+    assertThat(unchecked()).isEmpty();
+
+    clock.set(AGE_MILLIS + 1);
+    assertThat(unchecked()).hasSize(GROUPS);
+  }
+
+  @Test
+  void aNodeThatDoesNotAnswerIsNamed() {
+    reply.complete(Answer.none());
+    refresh().join();
+
+    assertThat(unchecked())
+        .hasSize(GROUPS)
+        .anyMatch(text -> text.endsWith("no reply from 10.0.1.7:6379"));
+  }
+
+  @Test
+  void aNodeWithoutConfigIsNoLastingWarning() {
+    reply.complete(new Answer<>(Optional.empty(), Optional.of("ERR unknown command")));
+    refresh().join();
+
+    assertThat(unchecked()).isEmpty();
+  }
+}
