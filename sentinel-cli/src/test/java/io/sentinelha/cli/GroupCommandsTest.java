@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
@@ -90,6 +91,55 @@ final class GroupCommandsTest {
     CliResult unrelated = run("monitor m 127.0.0.1:" + FreePorts.next() + both);
     assertThat(unrelated.status()).isEqualTo(1);
     assertThat(unrelated.err()).contains("not a node of that group").doesNotContain("remove");
+  }
+
+  @Test
+  void monitorReadsItsFileLikeAnyOtherAndChangesNothingAfterAMistake() throws Exception {
+    int master = server("requirepass secret\n");
+    int port = supervisor();
+    Path file = directory.resolve("settings");
+    String monitor = "monitor m 127.0.0.1:" + master + " 1 --settings " + file + " -p " + port;
+    Map<String, String> mistakes =
+        Map.of(
+            "auth-pass \u201csecret\u201d",
+            "typographic quotes",
+            "auth-pass ${secret}",
+            "unexpanded variable",
+            "auth-pass\u00a0secret",
+            "U+00A0",
+            "secret word",
+            "line 1: the setting's name is unknown",
+            "write-safety gaurded\nauth-pass secret",
+            "Invalid argument");
+
+    for (Map.Entry<String, String> mistake : mistakes.entrySet()) {
+      Files.writeString(file, mistake.getKey());
+      CliResult refused = run(monitor);
+      assertThat(refused.out() + refused.err())
+          .contains(mistake.getValue())
+          .doesNotContain("secret");
+      assertThat(run("status m -p " + port).status()).as(mistake.getKey()).isEqualTo(3);
+    }
+
+    Files.writeString(file, "\ufeffauth-pass secret\r\n");
+    succeed(monitor);
+    await().atMost(PATIENCE).until(() -> !field(port, "runid").isEmpty());
+  }
+
+  @Test
+  void theStatusOfOneGroupLeavesOutTheRefusalsInAnother() throws Exception {
+    int port = supervisor();
+    succeed("monitor blog 127.0.0.1:" + server("") + " 1 -p " + port);
+    succeed("monitor shop 127.0.0.1:" + server("requirepass secret\n") + " 1 -p " + port);
+    await()
+        .atMost(PATIENCE)
+        .until(() -> run("status --json s* -p " + port).out().contains("is refused by"));
+
+    for (String name : List.of("blog", "b*")) {
+      assertThat(run("status --json " + name + " -p " + port).out())
+          .contains("blog")
+          .doesNotContain("is refused by");
+    }
   }
 
   @Test

@@ -95,10 +95,13 @@ public final class MonitorCommand extends ClientCommand {
       throw usageError("Missing QUORUM after the master's address");
     }
     long quorum = SettingArguments.quorum(given.remove(0), this::usageError);
-    List<String> pairs = new ArrayList<>(settingsFile.map(SettingsFile::read).orElse(List.of()));
+    List<String> pairs =
+        new ArrayList<>(
+            settingsFile.map(file -> SettingsFile.read(file, this::warn)).orElse(List.of()));
     pairs.addAll(given);
     Registration wanted =
         new Registration(name, address, quorum, SettingArguments.parse(pairs, this::usageError));
+    wanted.settings().requireValid();
     Poll poll = Poll.every(RETRY).atMost(Duration.ofMillis(waitMillis));
     Progress progress = new Progress(err());
     while (true) {

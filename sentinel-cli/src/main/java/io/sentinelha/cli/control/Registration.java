@@ -7,6 +7,7 @@ import io.sentinelha.cli.client.SupervisorClient;
 import io.sentinelha.core.engine.Credentials;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.TextValidator;
+import io.sentinelha.resp.lines.ConfigLint;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
@@ -104,6 +105,7 @@ record Registration(String name, Endpoint node, long quorum, SettingArguments se
 
   /** Returns the group if a cluster member has learned of the name in the meantime. */
   private Optional<KnownGroup> monitor(SupervisorClient supervisor) {
+    settings.login().ifPresent(login -> requireNotMistyped(login, supervisor));
     String port = Integer.toString(node.port());
     try {
       supervisor.request(
@@ -137,6 +139,27 @@ record Registration(String name, Endpoint node, long quorum, SettingArguments se
           TextValidator.visible(
               "'%s' is already monitored with quorum %s; give that quorum, or change it with 'sentinel set'"
                   .formatted(name, known.quorum())));
+    }
+  }
+
+  /** A refusal alone proves no mistake, because a new group may get its users later. */
+  private void requireNotMistyped(Credentials login, SupervisorClient supervisor) {
+    Optional<String> slip =
+        login
+            .password()
+            .flatMap(ConfigLint::inValue)
+            .or(() -> login.user().flatMap(ConfigLint::inValue));
+    if (slip.isEmpty()) {
+      return;
+    }
+    try {
+      supervisor.atDataNodesAs(login).openDataNode(node).close();
+    } catch (IOException e) {
+      if (e instanceof ErrorReplyException refusal
+          && List.of("WRONGPASS", "NOAUTH").contains(refusal.code())) {
+        throw new CommandFailedException(
+            "nothing was changed: %s refuses the login, which %s".formatted(node, slip.get()));
+      }
     }
   }
 

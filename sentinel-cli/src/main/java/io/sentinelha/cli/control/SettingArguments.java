@@ -1,10 +1,14 @@
 package io.sentinelha.cli.control;
 
+import io.sentinelha.cli.client.CommandFailedException;
 import io.sentinelha.cli.client.Durations;
 import io.sentinelha.core.config.directives.Directive;
 import io.sentinelha.core.config.directives.Directives;
 import io.sentinelha.core.engine.Credentials;
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.PrimarySettings;
+import io.sentinelha.core.engine.SettingOptions;
+import io.sentinelha.core.engine.TextValidator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -70,6 +74,19 @@ record SettingArguments(
         quorum,
         changesLogin,
         password.map(Credentials.NONE.withUser(user)::withPassword));
+  }
+
+  /** For a command that changes something before a supervisor sees the settings. */
+  void requireValid() {
+    try {
+      for (int at = 0; at < values.size(); ) {
+        at += SettingOptions.apply(PrimarySettings.defaults(1), values, at).consumed();
+      }
+    } catch (SettingOptions.BadOption e) {
+      throw new CommandFailedException(
+          CommandFailedException.USAGE_ERROR,
+          TextValidator.visible(e.text()) + "; nothing was changed");
+    }
   }
 
   static long quorum(String value, Function<String, RuntimeException> usageError) {
