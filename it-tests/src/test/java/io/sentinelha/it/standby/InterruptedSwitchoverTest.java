@@ -126,7 +126,7 @@ final class InterruptedSwitchoverTest {
       source.awaitWritable();
       Waits.until("the link has seen that", () -> group.status("source-stopped").equals("0"));
       source.site.call(source.master(), "DEL jobs done");
-      operator.run(isPromoted ? "follow --discard --yes" : "follow");
+      operator.run(isPromoted ? "follow --discard --force --yes" : "follow");
       Waits.until("the proxy forwards", () -> forwardsTo(group, source));
       try (Applications applications = new Applications(group)) {
         kill(operator.arguments("switchover --yes", toGroup.supervisorPorts()), interruption.step);

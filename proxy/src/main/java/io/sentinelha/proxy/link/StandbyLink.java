@@ -2,7 +2,11 @@ package io.sentinelha.proxy.link;
 
 import io.sentinelha.proxy.net.Transport;
 import io.sentinelha.proxy.routing.HostPort;
+import io.sentinelha.quorum.standby.DiscardConsent;
+import io.sentinelha.quorum.standby.FailoverBound;
+import io.sentinelha.quorum.standby.Generations;
 import io.sentinelha.quorum.standby.GroupRole;
+import io.sentinelha.quorum.standby.Lineage;
 import io.sentinelha.quorum.standby.LinkBriefing;
 import io.sentinelha.quorum.standby.LinkHealth;
 import io.sentinelha.quorum.standby.LinkPermit;
@@ -26,6 +30,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -76,6 +81,9 @@ public final class StandbyLink {
   private final Deque<Sample> unacknowledged = new ArrayDeque<>();
 
   private final List<Runnable> awaitingSurvey = new ArrayList<>();
+
+  /** For a source that publishes none. */
+  private Lineage seenForks = Lineage.NONE;
 
   private SourceSurvey survey;
   private Optional<Refusal> refusal = Optional.empty();
@@ -158,6 +166,12 @@ public final class StandbyLink {
       return;
     }
     survey = found.get();
+    seenForks =
+        master()
+            .map(SourceServer::state)
+            .flatMap(Lineage.Fork::of)
+            .map(seenForks::with)
+            .orElse(seenForks);
     hasSurveyed = true;
     admission.onSurvey(survey, surveyedAt);
     attempts.values().forEach(attempt -> attempt.review(survey, completeAt, surveyedAt));
@@ -212,8 +226,17 @@ public final class StandbyLink {
       refuse(session, State.WAITING, CLOSED);
       return;
     }
+    Lineage lineage = seenForks.withPublished(survey.published());
     Function<List<SourceServer>, SyncVerdict> rule =
-        servers -> new SyncRule(consent.get(), position, servers, survey.at() > askedAt).decide();
+        servers ->
+            new SyncRule(
+                    consent.get(),
+                    position,
+                    servers,
+                    survey.at() > askedAt,
+                    lineage,
+                    survey.facts().runId())
+                .decide();
     // The rule sees all servers first, so that no wait hides a refusal that needs an operator.
     SyncVerdict verdict = rule.apply(survey.servers());
     if (verdict instanceof SyncVerdict.Allowed || verdict == SyncVerdict.Refused.BEHIND) {
@@ -290,7 +313,19 @@ public final class StandbyLink {
     Map<String, String> fields = new LinkedHashMap<>(status(health).fields());
     fields.putAll(health.fields());
     fields.putAll(watcher.traits.fields());
+    fields.putAll(FailoverBound.report(successors()));
+    fields.putAll(Generations.report(survey.published()));
+    master().ifPresent(master -> fields.putAll(DiscardConsent.report(master.state())));
     return fields;
+  }
+
+  /** The run IDs of the source's replicas that receive the same stream as the head. */
+  private Stream<String> successors() {
+    Optional<String> stream = leading().map(session -> session.history);
+    return survey.infos().stream()
+        .filter(info -> info.field("master_link_status").equals("up"))
+        .filter(info -> stream.equals(Optional.of(info.position().history())))
+        .map(info -> info.field("run_id"));
   }
 
   private LinkStatus status(LinkHealth health) {

@@ -71,7 +71,7 @@ public record Generations(Marks marks, GroupRole role) {
 
   /** Compares this group, as a primary, with the source in a link's report. */
   public Newer newer(Map<String, String> report) {
-    boolean mayHaveTakenOver = seen() > own();
+    boolean mayHaveTakenOver = own() == UNKNOWN || seen() > own();
     long other = number(report, REPORTED).orElse(mayHaveTakenOver ? UNKNOWN : 0);
     if (own() == 0 && other == 0) {
       return Newer.NEITHER;

@@ -38,6 +38,13 @@ public record LinkPermit(GroupRole role, List<StandbyData> reports, List<Marks> 
             marks));
   }
 
+  /** Empty if the group had nothing to lose, or a command of release 1.3.0 gave it its role. */
+  Optional<DiscardConsent> consent() {
+    return marks.stream()
+        .flatMap(each -> DiscardConsent.of(each).stream())
+        .max(Comparator.comparingLong(DiscardConsent::givenIn));
+  }
+
   /** The best-informed report. A supervisor that was away may know only an abandoned history. */
   StandbyData dataFor(Optional<Position> head) {
     Optional<String> id = head.map(Position::history);

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.regex.Pattern;
 
 /**
  * Named numbers that a supervisor saves with its group's role, and tells the proxies. Each rule
@@ -19,6 +20,8 @@ public record Marks(Map<String, Long> values) {
 
   public static final Marks NONE = new Marks(Map.of());
 
+  private static final Pattern VALID = Pattern.compile("\\p{Alnum}*_\\w*:\\d{1,18}");
+
   public Marks {
     values = Collections.unmodifiableMap(new LinkedHashMap<>(values));
   }
@@ -30,12 +33,16 @@ public record Marks(Map<String, Long> values) {
 
   /** Throws for a mark that could not be read back from the state file. */
   public Marks with(String name, long value) {
-    if (!(name + ":" + value).matches("\\w*_\\w*:\\d{1,18}")) {
+    if (!isValid(name, value)) {
       throw new IllegalArgumentException("not a valid mark: " + name + ":" + value);
     }
     Map<String, Long> all = new LinkedHashMap<>(values);
     all.put(name, value);
     return new Marks(all);
+  }
+
+  public static boolean isValid(String name, long value) {
+    return VALID.matcher(name + ":" + value).matches();
   }
 
   /** Without the marks whose names begin like this. */

@@ -15,9 +15,15 @@ import java.util.stream.Stream;
  * @param head the position in the head's PSYNC; empty if it has none
  * @param servers the servers of the source that answer. The master was asked first
  * @param isSurveyNewer whether they were asked after the PSYNC arrived
+ * @param lineage the source's, as far as it is known
  */
 public record SyncRule(
-    LinkPermit permit, Optional<Position> head, List<SourceServer> servers, boolean isSurveyNewer) {
+    LinkPermit permit,
+    Optional<Position> head,
+    List<SourceServer> servers,
+    boolean isSurveyNewer,
+    Lineage lineage,
+    String masterRunId) {
 
   public SyncVerdict decide() {
     Optional<SourceServer> master = master(servers);
@@ -31,7 +37,7 @@ public record SyncRule(
       return Refused.NO_SERVER;
     }
     if (permit.role().kind().mayDiscardData()) {
-      return master.isPresent() ? once(best.get(), 0) : Refused.NO_MASTER;
+      return master.map(own -> seed(best.get(), own.state())).orElse(Refused.NO_MASTER);
     }
     return standbyData().map(data -> judge(best.get(), master, data)).orElse(Refused.UNKNOWN);
   }
@@ -64,6 +70,17 @@ public record SyncRule(
         .filter(s -> id.isEmpty() || id.get().equals(s.state().id()));
   }
 
+  private SyncVerdict seed(SourceServer server, ReplicationState master) {
+    Optional<DiscardConsent> consent = permit.consent();
+    if (consent.isEmpty()) {
+      return once(server, 0);
+    }
+    if (consent.get().covers(master, masterRunId, lineage)) {
+      return once(server, Math.min(consent.get().shown().offset(), master.offset()));
+    }
+    return isSurveyNewer ? Refused.REPLACED : Refused.OLD_SURVEY;
+  }
+
   /** The first row that applies decides. */
   private record Row(boolean applies, SyncVerdict verdict) {}
 
@@ -73,12 +90,17 @@ public record SyncRule(
     ReplicationState source = master.orElse(server).state();
     Optional<Position> known = head.filter(own -> isCredible(own, latest, source));
     long needed = Math.max(known.orElse(latest).offset(), latest.offset());
-    long kept = sharedOffset(data, source);
+    long kept = sharedOffset(data, source, lineage);
 
-    boolean hasAllData = known.filter(own -> source.shares(own.history()) >= needed).isPresent();
+    boolean hasAllData =
+        known.filter(own -> lineage.shares(source, own.history()) >= needed).isPresent();
     boolean isStopped = master.filter(SourceServer::isStopped).isPresent();
     boolean hasSameHistory = source.id().equals(latest.history());
-    boolean hasFailedOver = master.filter(own -> isFailover(data, kept, own)).isPresent();
+    boolean hasFailedOver = master.filter(own -> isFailover(data, own)).isPresent();
+    // The source has bounded the loss. The standby's own bound counts too, if it has one.
+    boolean isHandedOver =
+        lineage.isHandedOver(source, latest.history())
+            && (data.ageMillis().isEmpty() || data.floor() <= kept);
     return Stream.of(
             new Row(hasAllData, once(server, needed)),
             new Row(master.isEmpty(), Refused.NO_MASTER),
@@ -89,11 +111,12 @@ public record SyncRule(
             new Row(isStopped, Refused.STOPPED),
             new Row(hasSameHistory, once(server, Math.max(latest.offset(), source.offset()))),
             new Row(needed > latest.offset(), Refused.UNSEEN),
-            new Row(hasFailedOver, once(server, source.offset())))
+            new Row(hasFailedOver || isHandedOver, once(server, source.offset())),
+            new Row(kept < latest.offset(), Refused.OLDER))
         .filter(Row::applies)
         .map(Row::verdict)
         .findFirst()
-        .orElse(Refused.OLDER);
+        .orElse(Refused.UNPROVEN);
   }
 
   /** What the supervisors have seen the standby receive, or else what the head says it has. */
@@ -104,15 +127,15 @@ public record SyncRule(
   }
 
   /** If not, the head has restarted, and the supervisors' offset may be an old one from disk. */
-  private static boolean isCredible(Position head, Position latest, ReplicationState source) {
+  private boolean isCredible(Position head, Position latest, ReplicationState source) {
     return head.history().equals(latest.history())
-        || (head.offset() >= latest.offset() && source.shares(head.history()) >= 0);
+        || (head.offset() >= latest.offset() && lineage.shares(source, head.history()) >= 0);
   }
 
   /** How much of the standby's data is in the source's history; negative if none is. */
-  private static long sharedOffset(StandbyData data, ReplicationState source) {
+  private static long sharedOffset(StandbyData data, ReplicationState source, Lineage known) {
     return data.histories().stream()
-        .mapToLong(own -> Math.min(own.offset(), source.shares(own.history())))
+        .mapToLong(own -> Math.min(own.offset(), known.shares(source, own.history())))
         .max()
         .orElse(-1);
   }
@@ -120,11 +143,14 @@ public record SyncRule(
   /**
    * Whether a failover explains what the source lacks. A master that has restarted from an old
    * snapshot shows the same IDs as a promoted replica, but only the replica was running already.
+   * That test covers only the latest fork.
    */
-  private static boolean isFailover(StandbyData data, long kept, SourceServer master) {
-    return data.ageMillis().isPresent()
-        && master.uptimeMillis() > data.ageMillis().getAsLong()
-        && kept >= data.floor();
+  private boolean isFailover(StandbyData data, SourceServer master) {
+    long kept = sharedOffset(data, master.state(), Lineage.NONE);
+    if (data.ageMillis().isEmpty()) {
+      return FailoverBound.admits(permit.marks(), masterRunId, kept);
+    }
+    return master.uptimeMillis() > data.ageMillis().getAsLong() && kept >= data.floor();
   }
 
   /** A server that is behind would send a full sync, and take the standby back. */

@@ -36,6 +36,11 @@ public sealed interface SyncVerdict permits SyncVerdict.Allowed, SyncVerdict.Ref
     STOPPED(true, "a switchover has stopped the source, and the head may have newer data"),
     UNKNOWN(true, "neither the head nor the supervisors know where the standby's data came from"),
     UNRELATED(true, "the source has none of the standby's replication IDs"),
+    UNPROVEN(
+        true,
+        "the source has a new replication ID, and the standby has restarted without its last offset"),
+    REPLACED(
+        true, "the source has restarted or was replaced since 'follow --discard' showed its data"),
     OLDER(true, "the source has lost writes that the standby has, and no failover explains that");
 
     private final boolean isDiverged;

@@ -52,7 +52,7 @@ final class FollowCommand extends ClientCommand {
   @Option(
       names = "--force",
       description =
-          "Discard although the source is empty, or clients are writing to this group. Follow a source that no switchover could stop.")
+          "Discard although the source is empty, clients are writing to this group, or it became the primary later. Follow a source that no switchover could stop.")
   private boolean isForced;
 
   @Option(
@@ -81,15 +81,16 @@ final class FollowCommand extends ClientCommand {
     List<SupervisorClient> supervisors = group.all();
     requireSettings(group, supervisors);
     ModeStatus status = group.settled();
-    Optional<SourceFacts> seen = group.surveyedSince(status).link().map(LinkStatus::source);
+    ModeStatus surveyed = group.surveyedSince(status);
+    Optional<SourceFacts> seen = surveyed.link().map(LinkStatus::source);
     // Waiting would erase this primary as soon as someone promoted its standby, as for a drill.
     if (status.role() == Kind.PRIMARY && seen.filter(SourceFacts::isReplica).isPresent()) {
       throw new CommandFailedException("nothing was changed: " + seen.get().problem());
     }
-    SourceFacts source =
-        seen.filter(facts -> facts.problem().isEmpty()).orElseGet(() -> group.link().source());
+    ShownSource shown = ShownSource.of(group, surveyed);
+    SourceFacts source = shown.facts();
     boolean changesRole = discards || !status.role().isStandby();
-    Optional<String> loss = changesRole ? check(group, status, source) : Optional.empty();
+    Optional<String> loss = changesRole ? check(group, status, shown) : Optional.empty();
     if (changesRole || dryRun) {
       new MoveSurvey(group, sourceProfile, !isForced && !status.role().isStandby(), this::warn)
           .run(source);
@@ -107,6 +108,7 @@ final class FollowCommand extends ClientCommand {
       loss.ifPresent(consequence -> Consent.SCRIPTS_NEED_YES.require(consequence, yes));
       skipped.resetCounts();
       FormerRole former = FormerRole.of(group, status);
+      loss.ifPresent(any -> shown.limitDiscard(supervisors));
       ModeStatus seeding = group.change(status, Kind.SEEDING);
       if (!seeding.role().isStandby()) {
         throw new CommandFailedException("another command has changed the role meanwhile");
@@ -142,7 +144,8 @@ final class FollowCommand extends ClientCommand {
   }
 
   /** Fails unless the group can follow; returns what that would destroy. */
-  private Optional<String> check(ModeClient group, ModeStatus status, SourceFacts source) {
+  private Optional<String> check(ModeClient group, ModeStatus status, ShownSource shown) {
+    SourceFacts source = shown.facts();
     if (source.isStopped() && !status.role().isStandby()) {
       throw new CommandFailedException(
           "nothing was changed: a switchover has stopped the source %s, so this group probably has the newer data. To go back, run this command at the source instead"
@@ -176,7 +179,8 @@ final class FollowCommand extends ClientCommand {
                   Amounts.keys(source.keys()),
                   source.address());
       Optional<String> doubt =
-          FollowChecks.signOfTheWrongGroup(source, isWrittenTo(nodes.master()));
+          FollowChecks.signOfTheWrongGroup(source, isWrittenTo(nodes.master()))
+              .or(shown::signOfTheNewerSite);
       if (!discards || (doubt.isPresent() && !isForced)) {
         throw new CommandFailedException(
             "nothing was changed, because %s.%s Check that the profile is that of the future standby. If it is, take a backup, and use --discard%s"

@@ -5,10 +5,13 @@ import io.sentinelha.cli.client.CommandFailedException;
 import io.sentinelha.cli.client.Consent;
 import io.sentinelha.cli.client.MasterName;
 import io.sentinelha.cli.client.Progress;
+import io.sentinelha.core.engine.PromotionRisk;
 import io.sentinelha.core.status.RoughDuration;
 import io.sentinelha.quorum.standby.GroupRole.Kind;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -34,6 +37,11 @@ final class PromoteCommand extends ClientCommand {
   @Option(names = "--yes", description = "Do not ask.")
   private boolean yes;
 
+  @Option(
+      names = "--force",
+      description = "Promote although that erases a node that may have later data.")
+  private boolean isForced;
+
   @Option(names = "--dry-run", description = "Say what may be lost, but change nothing.")
   private boolean dryRun;
 
@@ -49,7 +57,14 @@ final class PromoteCommand extends ClientCommand {
           group.name() + " is a primary already; its master is " + group.awaitMaster() + ".",
           status);
     }
-    String risk = risk(status);
+    PromotionRisk copies = requireNoConflict(status);
+    String risk =
+        Stream.of(
+                risk(status),
+                copies.warning(),
+                copies.conflict().isEmpty() ? "" : "With --force, " + copies.conflict())
+            .filter(text -> !text.isEmpty())
+            .collect(Collectors.joining(". "));
     if (status.role().isStandby()) {
       AffectedClients.of(group).byPromotion().ifPresent(this::warn);
     }
@@ -57,6 +72,7 @@ final class PromoteCommand extends ClientCommand {
       return report(group.name() + " would become a primary, although " + risk + ".", status);
     }
     Consent.SCRIPTS_NEED_YES.require(risk, yes);
+    requireNoConflict(group.status()); // A node may have returned during the question.
     if (group.change(status, Kind.PRIMARY).role() != Kind.PRIMARY) {
       throw new CommandFailedException("another command has changed the role meanwhile");
     }
@@ -68,13 +84,23 @@ final class PromoteCommand extends ClientCommand {
     return report(group.name() + " is a primary; its master is " + head + ".", status);
   }
 
-  private static String risk(ModeStatus status) {
+  private PromotionRisk requireNoConflict(ModeStatus status) {
+    PromotionRisk copies = PromotionRisk.of(status.fields());
+    if (!copies.conflict().isEmpty() && !isForced) {
+      throw new CommandFailedException(
+          "nothing was changed: %s. Read some recent keys on each node. To keep another node's data, first make it the head with 'sentinel switchover %s --to HOST:PORT'. Then run this command with --force"
+              .formatted(copies.conflict(), master.get()));
+    }
+    return copies;
+  }
+
+  static String risk(ModeStatus status) {
     if (status.role().stopsWrites()) {
       return "a switchover has stopped this group, and its standby may have newer data and take writes too";
     }
     String state;
     if (status.role().mayDiscardData()) {
-      state = "the standby has never finished a sync";
+      state = "the standby has not finished the sync that 'follow' began";
     } else if (status.completeMillis() < 0) {
       state = "this supervisor does not know when the standby last had all of the source's data";
     } else {
@@ -86,10 +112,9 @@ final class PromoteCommand extends ClientCommand {
     if (status.link().filter(link -> link.source().isStopped()).isPresent()) {
       return state + ". A switchover has stopped the source";
     }
+    // In a silent network, the head's link stays up for a minute, so it proves nothing.
     return state
-        + ", and the source has not been stopped: it "
-        + (status.isLinked() ? "is running, and takes" : "may return, and take")
-        + " writes that this group never gets";
+        + ", and the source has not been stopped: if it still runs or returns, it takes writes that this group never gets";
   }
 
   private int report(String line, ModeStatus before) {

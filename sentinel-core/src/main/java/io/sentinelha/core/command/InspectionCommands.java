@@ -5,8 +5,6 @@ import io.sentinelha.core.engine.StandbyDetails;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
-import io.sentinelha.quorum.standby.Generations;
-import io.sentinelha.quorum.standby.Marks;
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.ReplyBuffer;
@@ -84,10 +82,7 @@ record InspectionCommands(
     if (master.settings().standbyLink().isEmpty()) {
       return Map.of();
     }
-    Marks marks = standbys.apply(master.name()).marks();
-    return Map.of(
-        Generations.PUBLISHED,
-        Long.toString(new Generations(marks, master.standby().record().chosen()).own()));
+    return standbys.apply(master.name()).published(master.standby());
   }
 
   void replicas(CommandCall call) {

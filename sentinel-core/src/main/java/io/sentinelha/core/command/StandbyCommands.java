@@ -5,6 +5,7 @@ import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.StandbyDetails;
 import io.sentinelha.core.engine.StandbyView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.quorum.standby.DiscardConsent;
 import io.sentinelha.quorum.standby.GroupRole;
 import io.sentinelha.quorum.standby.RoleRecord;
 import io.sentinelha.resp.Args;
@@ -40,6 +41,10 @@ record StandbyCommands(
         long version = args.number(5);
         management.submit(call, id -> new Event.ChangeGroupRole(id, name, kind, version));
       }
+      case "consent/5" -> {
+        DiscardConsent consent = DiscardConsent.parse(args.text(4)).orElseThrow(() -> USAGE);
+        management.submit(call, id -> new Event.ConsentGiven(id, name, consent));
+      }
       case "hold/5" -> {
         long millis = Math.min(args.number(4), LONGEST_HOLD_MILLIS);
         management.submit(call, id -> new Event.HoldProxies(id, name, millis));
@@ -66,6 +71,7 @@ record StandbyCommands(
     long now = clock.getAsLong();
     fields.put("complete-ms", Long.toString(standby.completeAt().map(at -> now - at).orElse(-1L)));
     StandbyDetails details = standbys.apply(master.name());
+    fields.putAll(details.promotion().fields());
     fields.put("marks", details.marks().toString());
     standby.link().ifPresent(link -> fields.putAll(link.fields()));
     details.report(standby).forEach(fields::putIfAbsent);

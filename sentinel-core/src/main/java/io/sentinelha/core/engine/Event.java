@@ -1,5 +1,6 @@
 package io.sentinelha.core.engine;
 
+import io.sentinelha.quorum.standby.DiscardConsent;
 import io.sentinelha.quorum.standby.GroupRole;
 import io.sentinelha.quorum.standby.LinkStatus;
 import io.sentinelha.quorum.standby.RoleRecord;
@@ -64,7 +65,8 @@ public sealed interface Event
         Event.HoldProxies,
         Event.LinkReported,
         Event.HelloRequested,
-        Event.MonitorLineChanged {
+        Event.MonitorLineChanged,
+        Event.ConsentGiven {
 
   /** The state is loaded and the listener is open. */
   record Started() implements Event {}
@@ -319,6 +321,9 @@ public sealed interface Event
    */
   record ChangeGroupRole(long requestId, String name, GroupRole.Kind kind, long version)
       implements Event {}
+
+  /** An operator is about to give up the group's data for that of this source. */
+  record ConsentGiven(long requestId, String name, DiscardConsent consent) implements Event {}
 
   /** A peer sends its role record. */
   record RoleTold(long requestId, String name, RoleRecord record) implements Event {}

@@ -1,6 +1,9 @@
 package io.sentinelha.core.engine;
 
+import io.sentinelha.quorum.standby.Generations;
+import io.sentinelha.quorum.standby.Lineage;
 import io.sentinelha.quorum.standby.Marks;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
@@ -11,9 +14,13 @@ import java.util.Optional;
  * @param followedSource see {@code LinkBriefing.followed}
  */
 public record StandbyDetails(
-    Marks marks, Map<String, Map<String, String>> reports, String followedSource) {
+    Marks marks,
+    Map<String, Map<String, String>> reports,
+    String followedSource,
+    PromotionRisk promotion) {
 
-  public static final StandbyDetails NONE = new StandbyDetails(Marks.NONE, Map.of(), "");
+  public static final StandbyDetails NONE =
+      new StandbyDetails(Marks.NONE, Map.of(), "", PromotionRisk.NONE);
 
   /** The report of the link that speaks for the group; empty without one. */
   public Map<String, String> report(StandbyView standby) {
@@ -22,5 +29,14 @@ public record StandbyDetails(
         .findFirst()
         .map(link -> reports.getOrDefault(link.proxyId(), link.status().fields()))
         .orElse(Map.of());
+  }
+
+  /** The fields of SENTINEL MASTER for the other site's link. */
+  public Map<String, String> published(StandbyView standby) {
+    Map<String, String> fields = new LinkedHashMap<>();
+    long generation = new Generations(marks, standby.record().chosen()).own();
+    fields.put(Generations.PUBLISHED, Long.toString(generation));
+    fields.put(Lineage.PUBLISHED, Lineage.of(marks).toString());
+    return fields;
   }
 }

@@ -149,7 +149,7 @@ public enum FindingCode {
       "Check the source, the network, and the CPU of the head and the proxy."),
   STANDBY_DIVERGED(
       Section.STANDBY,
-      "The link refuses to sync, because the source lacks data that the standby has.",
+      "The link refuses to sync, because the source lacks data that the standby has, or because it cannot tell.",
       "[Decide which site has the right data](second-site.md#if-the-source-loses-its-data)."),
   STANDBY_TWO_PRIMARIES(
       Section.STANDBY,

@@ -336,6 +336,10 @@ public final class SimulatedDataServer extends SimulatedHost {
     }
   }
 
+  String runId() {
+    return runId;
+  }
+
   /** A replica attaches. Redis takes a new replication ID when it creates its backlog. */
   void createBacklog() {
     if (lacksBacklog && !isBundled()) {

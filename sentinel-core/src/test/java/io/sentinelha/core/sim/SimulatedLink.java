@@ -1,10 +1,14 @@
 package io.sentinelha.core.sim;
 
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.quorum.standby.FailoverBound;
+import io.sentinelha.quorum.standby.Lineage;
 import io.sentinelha.quorum.standby.LinkPermit;
+import io.sentinelha.quorum.standby.LinkStatus;
 import io.sentinelha.quorum.standby.Marks;
 import io.sentinelha.quorum.standby.ReplicationState;
 import io.sentinelha.quorum.standby.RoleReport;
@@ -30,6 +34,9 @@ final class SimulatedLink extends SimulatedHost {
   private static final long REPORT_VALID_MILLIS = 3_000;
   private static final long REPLICA_POLL_DELAY_MILLIS = 20;
 
+  private static final LinkStatus STREAMING =
+      LinkStatus.of(Map.of("link-state", "streaming")).orElseThrow();
+
   private record Received(RoleReport report, Marks marks, long at) {}
 
   private record Request(Optional<Position> position, long at) {}
@@ -40,12 +47,18 @@ final class SimulatedLink extends SimulatedHost {
   final Map<SimulatedDataServer, Session> sessions = new LinkedHashMap<>();
   Optional<SyncVerdict> lastVerdict = Optional.empty();
 
+  /** Redis Sentinel and release 1.3.0 publish no lineage. */
+  boolean isSourcePublishing = true;
+
   private final SimulatedSite own;
   private final SimulatedSite source;
   private final Map<SimulatedSupervisor, Received> reports = new LinkedHashMap<>();
   private Optional<PrimaryView> sourceView = Optional.empty();
   private List<SourceServer> survey = List.of();
   private long surveyBeganAt;
+  private List<Map<String, String>> published = List.of();
+  private Lineage seenForks = Lineage.NONE;
+  private String masterRunId = "";
 
   /** The proxy keeps a request until its next survey. Here the node repeats it instead. */
   private final Map<SimulatedDataServer, Request> awaitingSurvey = new LinkedHashMap<>();
@@ -90,6 +103,9 @@ final class SimulatedLink extends SimulatedHost {
             .or(() -> sourceView);
     Optional<SimulatedDataServer> named = sourceView.flatMap(view -> world.server(view.address()));
     long began = world.scheduler.now();
+    List<Map<String, String>> replies =
+        source.supervisors.stream().filter(this::reaches).map(source::publishedBy).toList();
+    String runId = named.map(SimulatedDataServer::runId).orElse("");
     List<SourceServer> found = new ArrayList<>();
     named.filter(s -> reaches(s) && s.isMaster()).ifPresent(s -> found.add(describe(s)));
     world.scheduler.in(
@@ -100,8 +116,34 @@ final class SimulatedLink extends SimulatedHost {
               .forEach(s -> found.add(describe(s)));
           survey = found;
           surveyBeganAt = began;
+          published = isSourcePublishing ? replies : List.of();
+          masterRunId = runId;
+          found.stream()
+              .filter(SourceServer::isMaster)
+              .flatMap(master -> Lineage.Fork.of(master.state()).stream())
+              .forEach(fork -> seenForks = seenForks.with(fork));
           leaveUnfitServers();
+          reportSuccessors();
         });
+  }
+
+  private void reportSuccessors() {
+    SimulatedDataServer head = own.master();
+    if (!head.isLinked() || !sessions.containsKey(head)) {
+      return;
+    }
+    Map<String, String> fields =
+        FailoverBound.report(
+            source.servers().stream()
+                .filter(
+                    s ->
+                        reaches(s)
+                            && s.isLinked()
+                            && s.data().stream().equals(head.data().stream()))
+                .map(SimulatedDataServer::runId));
+    own.supervisors.stream()
+        .filter(this::reaches)
+        .forEach(s -> s.feed(new Event.LinkReported(own.name, name, STREAMING, fields)));
   }
 
   private void leaveUnfitServers() {
@@ -157,7 +199,14 @@ final class SimulatedLink extends SimulatedHost {
             .filter(earlier -> earlier.position.equals(position))
             .orElse(new Request(position, world.scheduler.now()));
     SyncVerdict verdict =
-        new SyncRule(permit.get(), position, survey, surveyBeganAt > request.at).decide();
+        new SyncRule(
+                permit.get(),
+                position,
+                survey,
+                surveyBeganAt > request.at,
+                seenForks.withPublished(published),
+                masterRunId)
+            .decide();
     if (verdict == SyncVerdict.Refused.OLD_SURVEY) {
       awaitingSurvey.put(node, request);
       return Optional.empty();
@@ -207,6 +256,7 @@ final class SimulatedLink extends SimulatedHost {
   protected void died() {
     List.copyOf(sessions.keySet()).forEach(this::close);
     reports.clear();
+    seenForks = Lineage.NONE;
     awaitingSurvey.clear();
     sourceView = Optional.empty();
     survey = List.of();

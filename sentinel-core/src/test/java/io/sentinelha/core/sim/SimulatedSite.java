@@ -8,8 +8,10 @@ import io.sentinelha.core.engine.StandbyView;
 import io.sentinelha.quorum.Epoch;
 import io.sentinelha.quorum.standby.GroupRole.Kind;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -99,6 +101,22 @@ final class SimulatedSite {
       request(supervisors.get(tries % supervisors.size()), kind, version());
       world.run(500);
     }
+  }
+
+  /** Sends SENTINEL SWITCHOVER, and ignores the reply. */
+  void switchOver(SimulatedSupervisor supervisor) {
+    supervisor.ask(id -> new Event.Switchover(id, name, Optional.empty(), 5_000), reply -> {});
+  }
+
+  /** The writes that any of its servers has. */
+  BitSet writes() {
+    BitSet writes = new BitSet();
+    servers().forEach(server -> server.data().mark(writes));
+    return writes;
+  }
+
+  Map<String, String> publishedBy(SimulatedSupervisor supervisor) {
+    return supervisor.standbyDetails(name).published(roleAt(supervisor));
   }
 
   long since() {

@@ -14,6 +14,8 @@ final class SiteFaults {
     SOURCE_MASTER_DIES(true),
     SOURCE_MASTER_IS_CUT_OFF(true),
     SOURCE_FAILS_OVER(true),
+    SOURCE_SWITCHES_OVER_TWICE(true),
+    STANDBY_MISSES_A_SWITCHOVER(true),
     SOURCE_REPLICA_LAGS(true),
     SOURCE_LOSES_ITS_REPLICAS(true),
     SOURCE_RESTARTS_CLEANLY(true),
@@ -35,6 +37,23 @@ final class SiteFaults {
 
     Incident(boolean isHarmless) {
       this.isHarmless = isHarmless;
+    }
+
+    /** Whether an operator would do this on purpose. */
+    boolean isMaintenance() {
+      return switch (this) {
+        case SOURCE_FAILS_OVER,
+            SOURCE_SWITCHES_OVER_TWICE,
+            STANDBY_MISSES_A_SWITCHOVER,
+            SOURCE_RESTARTS_CLEANLY,
+            SOURCE_RETURNS_WITH_NEW_IDS,
+            SITES_ARE_CUT,
+            LINK_RESTARTS,
+            STANDBY_FAILS_OVER,
+            STANDBY_RESTARTS ->
+            true;
+        default -> false;
+      };
     }
   }
 
@@ -62,6 +81,17 @@ final class SiteFaults {
       case SOURCE_MASTER_DIES -> crash(source.master(), StartupData.DATA, millis);
       case SOURCE_MASTER_IS_CUT_OFF -> isolate(source, 1 + random.nextInt(2), millis);
       case SOURCE_FAILS_OVER -> force(source);
+      case SOURCE_SWITCHES_OVER_TWICE -> {
+        if (random.nextBoolean()) {
+          restart(link, 6_000 + millis);
+        }
+        switchSource();
+        later(1_500 + random.nextInt(3_000), this::switchSource);
+      }
+      case STANDBY_MISSES_A_SWITCHOVER -> {
+        restartStandby(3_000 + millis);
+        later(500, this::switchSource);
+      }
       case SOURCE_REPLICA_LAGS -> lag(millis);
       case SOURCE_LOSES_ITS_REPLICAS ->
           replicas(source).forEach(replica -> crash(replica, anyData(), millis));
@@ -145,6 +175,10 @@ final class SiteFaults {
 
   private void force(SimulatedSite site) {
     one(site.supervisors).ask(id -> new Event.ForceFailover(id, site.name), reply -> {});
+  }
+
+  private void switchSource() {
+    source.switchOver(one(source.supervisors));
   }
 
   /** The link loses its replica just when the other one has fallen behind unnoticed. */

@@ -1,7 +1,6 @@
 package io.sentinelha.core.sim;
 
 import io.sentinelha.core.engine.DurableState;
-import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.Notice;
 import io.sentinelha.quorum.standby.GroupRole;
@@ -29,6 +28,8 @@ public final class StandbyChecker implements SimulationObserver {
   public static final String RECOVERS =
       "the standby follows again, unless the source has lost data";
 
+  public static final String SHOWN = "a command erases only what the operator was shown";
+
   private static final long CHECK_MILLIS = 100;
 
   /** The link learns everything by polling. */
@@ -47,7 +48,6 @@ public final class StandbyChecker implements SimulationObserver {
 
   private final Map<Integer, Long> arrivals = new HashMap<>();
   private Dataset heldOf = Dataset.empty("", 0);
-  private String lastFollowedId = "";
 
   /** The supervisors of the standby that hold its master to be objectively down. */
   private final Set<SimulatedSentinel> sawOutage = new HashSet<>();
@@ -98,12 +98,6 @@ public final class StandbyChecker implements SimulationObserver {
   /** Whether a master of the promoted group took this write, and was then replaced as down. */
   boolean isLeftToFailover(int write) {
     return failedOver.contains(writers.get(write));
-  }
-
-  /** A server keeps two IDs, so after two changes nothing shows that the histories are one. */
-  boolean hasSourceForgottenTheStandby() {
-    History history = source.master().data().history();
-    return !history.id().equals(lastFollowedId) && !history.previousId().equals(lastFollowedId);
   }
 
   @Override
@@ -180,7 +174,7 @@ public final class StandbyChecker implements SimulationObserver {
     if (!isFollowing || !head.isLinked() || !link.sessions.containsKey(head)) {
       return;
     }
-    lastFollowedId = head.data().stream();
+
     if (head.data() != heldOf) {
       heldOf = head.data();
       held.clear();

@@ -28,9 +28,12 @@ import io.sentinelha.core.status.report.StatusJson;
 import io.sentinelha.core.whatif.Confirmations;
 import io.sentinelha.core.whatif.StopVerdict;
 import io.sentinelha.quorum.standby.CopyRecord;
+import io.sentinelha.quorum.standby.Generations;
 import io.sentinelha.quorum.standby.GroupRole.Kind;
 import io.sentinelha.quorum.standby.LinkStatus;
+import io.sentinelha.quorum.standby.SyncVerdict;
 import io.sentinelha.quorum.view.Position;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -228,6 +231,48 @@ final class StandbyHealthTest {
 
     assertThat(faults(standby)).containsExactly("standby-diverged");
     assertThat(health(standby).findings().get(0).command()).isEmpty();
+  }
+
+  @Test
+  void onlyAProvenLossOffersAPromotion() {
+    loseSource();
+    String keys = "keeps its " + standby.master().data().keys() + " keys, and the source has 7";
+    for (SyncVerdict.Refused why :
+        List.of(SyncVerdict.Refused.OLDER, SyncVerdict.Refused.UNPROVEN)) {
+      linkReports(Map.of("link-state", "diverged", "link-reason", why.text(), "source-keys", "7"));
+      Finding finding = health(standby).findings().get(0);
+      boolean hasLost = why == SyncVerdict.Refused.OLDER;
+
+      assertThat(finding.text()).contains(keys, hasLost ? "has lost" : "cannot tell");
+      assertThat(finding.remedy().contains("promote")).isEqualTo(hasLost);
+    }
+  }
+
+  @Test
+  void twoPrimariesAreCriticalAtBothSites() {
+    sites.checker.discards(); // It would object to a promotion beside a running source.
+    sites.promote();
+    world.run(11_000);
+
+    assertThat(besidePrimary(standby, source).text())
+        .contains("This group became the primary later");
+    assertThat(besidePrimary(standby, source).remedy()).doesNotContain("--discard");
+    assertThat(besidePrimary(source, standby).text())
+        .contains("The other site became the primary later");
+    assertThat(besidePrimary(source, standby).severity()).isEqualTo(Finding.Severity.CRITICAL);
+  }
+
+  private Finding besidePrimary(SimulatedSite site, SimulatedSite other) {
+    Map<String, String> fields =
+        new HashMap<>(Generations.report(List.of(other.publishedBy(first(other)))));
+    fields.putAll(Map.of("link-state", "idle", "source-run-id", "r", "source-keys", "7"));
+    fields.put("source-surveyed-in-epoch", "" + site.since());
+    first(site)
+        .feed(new Event.ProxyReported(site.name, new ProxyState.Status("x", "p:1", "", 0, 0, 0)));
+    first(site)
+        .feed(new Event.LinkReported(site.name, "x", LinkStatus.of(fields).orElseThrow(), fields));
+    assertThat(faults(site)).containsExactly("standby-two-primaries");
+    return health(site).findings().get(0);
   }
 
   @Test

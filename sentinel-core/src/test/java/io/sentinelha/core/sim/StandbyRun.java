@@ -6,15 +6,18 @@ import io.sentinelha.core.sim.run.RunOutcome;
 import io.sentinelha.core.sim.run.Simulation;
 import io.sentinelha.quorum.standby.GroupRole.Kind;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
  * One seed of {@code bin/sim --standby}: a standby follows its source through up to three
- * incidents, and every other run ends with a switchover during which supervisors fail.
+ * incidents. Every other run ends with a switchover during which supervisors fail, and some with
+ * one of the {@link SiteDisasters}.
  */
 public final class StandbyRun {
 
@@ -22,6 +25,9 @@ public final class StandbyRun {
   private final SplittableRandom random;
   private final TwoSites sites;
   private final SiteFaults faults;
+
+  /** How the incidents ended, if all were maintenance and the source has lost no write. */
+  private Optional<String> maintenance = Optional.empty();
 
   private StandbyRun(long seed, boolean writesLines) {
     world = new SimulationRun(seed);
@@ -35,13 +41,23 @@ public final class StandbyRun {
   }
 
   public static void main(String[] args) throws IOException, InterruptedException {
-    System.exit(
+    Map<String, Integer> results = new ConcurrentSkipListMap<>();
+    int status =
         Simulation.run(
             List.of(args),
-            StandbyRun::of,
+            seed -> {
+              StandbyRun run = new StandbyRun(seed, false);
+              RunOutcome outcome = run.run();
+              run.maintenance.ifPresent(result -> results.merge(result, 1, Integer::sum));
+              return outcome;
+            },
             seed -> new StandbyRun(seed, true).run(),
             System.out,
-            System.err));
+            System.err);
+    results.forEach(
+        (result, seeds) ->
+            System.out.println("maintenance without a loss: " + seeds + " " + result));
+    System.exit(status);
   }
 
   public static RunOutcome of(long seed) {
@@ -64,6 +80,8 @@ public final class StandbyRun {
       runIncidents();
       if (random.nextBoolean()) {
         switchOver();
+      } else if (random.nextBoolean()) {
+        runDisaster();
       }
     } catch (InvariantViolation e) {
       violation = Optional.of(e);
@@ -86,9 +104,11 @@ public final class StandbyRun {
   private void runIncidents() {
     int count = 1 + random.nextInt(3);
     boolean mayDiverge = count > 1;
+    List<Incident> incidents = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       Incident incident = List.of(Incident.values()).get(random.nextInt(Incident.values().length));
       mayDiverge |= !incident.isHarmless;
+      incidents.add(incident);
       faults.inject(incident);
       world.run(random.nextInt(4_000));
     }
@@ -101,11 +121,46 @@ public final class StandbyRun {
           if (isExcused) {
             sites.source.attachLeftAlone();
           }
-          boolean mayRefuse = isExcused || sites.checker.hasSourceForgottenTheStandby();
-          return sites.isCurrent() || (mayRefuse && sites.source.isHealthy() && sites.isDiverged());
+
+          return sites.isCurrent() || (isExcused && sites.source.isHealthy() && sites.isDiverged());
         });
+    if (incidents.stream().allMatch(Incident::isMaintenance)) {
+      noteMaintenance(incidents);
+    }
     if (!sites.isCurrent()) {
       sites.follow();
+    }
+  }
+
+  private void noteMaintenance(List<Incident> incidents) {
+    // The link may refuse for a moment, until the source has published its latest fork.
+    world.run(sites.isCurrent() ? 0 : 12_000);
+    BitSet lost = sites.standby.writes();
+    lost.andNot(sites.source.writes());
+    if (lost.isEmpty()) {
+      maintenance =
+          Optional.of(
+              sites.isDiverged()
+                  ? "needed an operator (%s): %s"
+                      .formatted(sites.link.lastVerdict.orElseThrow(), cause(incidents))
+                  : "followed again");
+    }
+  }
+
+  private static String cause(List<Incident> incidents) {
+    return incidents.contains(Incident.SOURCE_RETURNS_WITH_NEW_IDS)
+        ? "the whole source restarted from append-only files"
+        : incidents.stream().sorted().distinct().toList().toString();
+  }
+
+  private void runDisaster() {
+    world.run(11_000); // Every supervisor has read every node since the incidents.
+    sites.await("a calm", () -> sites.isCurrent() && sites.standby.allReport(Kind.STANDBY));
+    SiteDisasters disasters = new SiteDisasters(sites);
+    switch (random.nextInt(3)) {
+      case 0 -> disasters.loseSourceWhileSeeding(1 + random.nextInt(3_000));
+      case 1 -> disasters.promoteBesideFullerCopy(random.nextInt(8_000));
+      default -> disasters.forceWithLastSupervisor(random.nextInt(3), random.nextBoolean());
     }
   }
 

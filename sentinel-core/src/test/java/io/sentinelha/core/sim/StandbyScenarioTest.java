@@ -163,20 +163,13 @@ final class StandbyScenarioTest {
     sites.await("a new head", () -> standby.master() != former && isSettled());
     assertThat(standby.master().follows()).contains(standby.linkAddress);
 
-    promote();
+    sites.promote();
 
     assertThat(standby.master().isMaster()).isTrue();
   }
 
   private boolean isSettled() {
     return standby.allReport(Kind.STANDBY);
-  }
-
-  private void promote() {
-    sites.checker.mayPromote(true);
-    standby.changeRole(Kind.PRIMARY);
-    sites.await(
-        "the promotion", () -> standby.master().isMaster() && standby.allReport(Kind.PRIMARY));
   }
 
   /** The second leader's INFO of the head is from before the promotion, that of a replica not. */
@@ -223,7 +216,7 @@ final class StandbyScenarioTest {
     assertThat(head.data().offset()).isLessThan(offset);
     world.run(5_000);
 
-    promote();
+    sites.promote();
 
     assertThat(standby.master().data().history().forkedAt() - 1).isEqualTo(offset);
   }
@@ -246,7 +239,7 @@ final class StandbyScenarioTest {
     List<DurableState> backups =
         standby.supervisors.stream().map(SimulatedSupervisor::disk).toList();
     sites.stopSource();
-    promote();
+    sites.promote();
     world.run(3_000);
     int write = sites.accepted.length() - 1;
     world.run(100);
@@ -260,7 +253,7 @@ final class StandbyScenarioTest {
 
     assertThat(standby.servers()).allMatch(server -> server.data().contains(write));
     assertThat(sites.link.lastVerdict).contains(Refused.STOPPED);
-    promote();
+    sites.promote();
     assertThat(standby.master().data().contains(write)).isTrue();
   }
 

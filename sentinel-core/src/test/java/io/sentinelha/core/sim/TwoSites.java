@@ -1,9 +1,12 @@
 package io.sentinelha.core.sim;
 
+import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.WriteSafety;
+import io.sentinelha.quorum.standby.DiscardConsent;
 import io.sentinelha.quorum.standby.GroupRole.Kind;
 import io.sentinelha.quorum.standby.SyncVerdict;
+import io.sentinelha.quorum.view.Position;
 import java.util.BitSet;
 import java.util.function.BooleanSupplier;
 
@@ -66,10 +69,32 @@ final class TwoSites {
 
   /** {@code standby follow --discard}. */
   void follow() {
-    checker.discards();
-    standby.changeRole(Kind.SEEDING);
+    beginFollow();
     await("the first sync", () -> standby.allReport(Kind.STANDBY) && isCurrent());
     checker.follows();
+  }
+
+  /** The same, without the wait for the sync. */
+  void beginFollow() {
+    checker.discards();
+    if (!standby.writes().isEmpty()) {
+      Dataset shown = source.master().data();
+      DiscardConsent consent =
+          new DiscardConsent(
+              standby.since(),
+              source.master().runId(),
+              new Position(shown.stream(), shown.offset()));
+      standby.supervisors.forEach(
+          s -> s.ask(id -> new Event.ConsentGiven(id, standby.name, consent), reply -> {}));
+    }
+    standby.changeRole(Kind.SEEDING);
+  }
+
+  /** {@code standby promote --force}. */
+  void promote() {
+    checker.mayPromote(true);
+    standby.changeRole(Kind.PRIMARY);
+    await("the promotion", () -> standby.master().isMaster() && standby.allReport(Kind.PRIMARY));
   }
 
   /** Whether both groups are healthy, and the standby receives the source's writes. */

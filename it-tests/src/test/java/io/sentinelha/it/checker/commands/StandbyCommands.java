@@ -36,7 +36,8 @@ record StandbyCommands(CheckedGroup group, OperatorShell shell, FactReader reade
       source.call("SET", "only-at-the-source", "1");
       master.call("SET", "discarded", "1");
       require("set %s standby-link 127.0.0.1:" + ports.get(2) + " --all");
-      require("standby follow %s --discard --yes");
+      // After an earlier trip, the group is the newer primary.
+      require("standby follow %s --discard --force --yes");
       source.call("SET", "after-the-sync", "1");
       if (trip.switchesOver()) {
         Files.writeString(

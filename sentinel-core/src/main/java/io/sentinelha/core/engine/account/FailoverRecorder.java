@@ -269,7 +269,14 @@ public final class FailoverRecorder implements FailoverObserver {
   public void promoted(DataNode chosen) {
     to = Optional.of(chosen.address);
     note(What.PROMOTED, chosen.address, "reports that it is a master");
-    lossTracker.count(countLoss(chosen.address));
+    track(countLoss(chosen.address));
+  }
+
+  /** A standby's stream is the source's: it goes on, and the next head fetches what it lacks. */
+  private void track(LossEstimate estimate) {
+    if (!master.mode.followsSource()) {
+      lossTracker.count(estimate);
+    }
   }
 
   private LossEstimate countLoss(Endpoint successor) {
@@ -302,9 +309,9 @@ public final class FailoverRecorder implements FailoverObserver {
     begin(in);
     if (replaced.isPresent()) {
       from = Optional.of(replaced.get().address);
-      lossTracker.count(LossEstimate.beginAfterReplacement(master, replaced.get(), where));
+      track(LossEstimate.beginAfterReplacement(master, replaced.get(), where));
     } else if (!lossTracker.isCounting()) { // Keep the estimate of this supervisor's promotion.
-      lossTracker.count(countLoss(where));
+      track(countLoss(where));
     }
     to = Optional.of(where);
     leader = leader.or(() -> votes.winner(needed()));

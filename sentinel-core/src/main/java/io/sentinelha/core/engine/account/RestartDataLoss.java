@@ -105,7 +105,8 @@ final class RestartDataLoss {
 
   private void recordIfLost(MasterProgress had) {
     // In a lossless group, the record of the next view change says whether writes were lost.
-    if (!lacks(had) || Fencing.isManaged(master)) {
+    // A standby's head fetches what it lacks from the source.
+    if (!lacks(had) || Fencing.isManaged(master) || master.mode.followsSource()) {
       return;
     }
     DataNode node = master.node();

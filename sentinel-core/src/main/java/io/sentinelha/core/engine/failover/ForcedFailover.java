@@ -14,6 +14,8 @@ public record ForcedFailover(EngineContext ctx, MonitoredMaster master) {
   public void begin(long requestId, boolean isCoordinated) {
     if (lacksReplica()) {
       ctx.refuse(requestId, "NOGOODSLAVE No suitable replica to promote");
+    } else if (lacksMajorityForMode()) {
+      ctx.refuse(requestId, withoutMajority());
     } else if (!isCoordinated) {
       new Candidacy(ctx, master).start(new FailoverReason.Forced());
       ctx.answer(requestId, EngineReply.OK);
@@ -25,6 +27,24 @@ public record ForcedFailover(EngineContext ctx, MonitoredMaster master) {
       new Candidacy(ctx, master).start(new FailoverReason.Coordinated(requestId));
     }
     master.scheduleEvaluation();
+  }
+
+  private boolean lacksMajorityForMode() {
+    return master.mayBeStandby()
+        && Fencing.of(master) == Fencing.NONE
+        && master.needsVotesWhenForced()
+        && !master.hasMajority(peer -> !peer.isDown());
+  }
+
+  private String withoutMajority() {
+    String wayOut =
+        master.mode.takesWrites() && master.mode.record.isSettled()
+            ? "If you are sure that it is the primary, run: sentinel set "
+                + master.name
+                + " standby-link ''. Then repeat this command, and set standby-link again"
+            : "Start the others, or remove those that are lost with 'sentinel remove-supervisor'";
+    return "NOQUORUM This group may be a standby or a stopped source, so its failover needs a majority of the supervisors. "
+        + wayOut;
   }
 
   /** Whether the last INFO replies show no node that could be promoted. */

@@ -67,6 +67,8 @@ record OperatorCommands(EngineContext ctx, MasterRegistry registry) {
       find(e.requestId(), e.name()).ifPresent(m -> new RemovalTracker(ctx, m).merge(e));
     } else if (event instanceof Event.ChangeGroupRole e) {
       findIdle(e.requestId(), e.name()).ifPresent(m -> new ModeChange(ctx, m).begin(e));
+    } else if (event instanceof Event.ConsentGiven e) {
+      find(e.requestId(), e.name()).ifPresent(m -> new ModeRecords(ctx, m).consent(e));
     } else if (event instanceof Event.RoleTold e) {
       find(e.requestId(), e.name()).ifPresent(m -> new ModeRecords(ctx, m).told(e));
     } else if (event instanceof Event.HoldProxies e) {

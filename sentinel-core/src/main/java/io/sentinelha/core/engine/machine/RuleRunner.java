@@ -25,6 +25,7 @@ import io.sentinelha.core.engine.model.MasterRegistry;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.PeerSupervisor;
 import io.sentinelha.core.engine.model.ReleasedNodes;
+import io.sentinelha.core.engine.standby.LineageWatch;
 import io.sentinelha.core.engine.standby.ModeChange;
 import io.sentinelha.core.engine.watch.DownDetection;
 import io.sentinelha.core.engine.watch.GuardEnforcer;
@@ -51,6 +52,7 @@ record RuleRunner(EngineContext ctx, MasterRegistry registry) {
     new ReleasedNodes(ctx, master).run();
     new ChangedLine(ctx, master).run();
     new FailoverPauses(ctx, master).run();
+    new LineageWatch(ctx, master).run();
     new FailoverCommands(ctx, master).run();
     new ProxyCoordinator(ctx, master).beforeFailover();
     if (!ctx.tilt.isActive()) {

@@ -26,6 +26,7 @@ import io.sentinelha.core.engine.model.NodeTask.Reconfiguration;
 import io.sentinelha.core.engine.model.PeerState;
 import io.sentinelha.core.engine.model.SelectionContext;
 import io.sentinelha.core.engine.model.ZoneLookup;
+import io.sentinelha.core.engine.standby.CopyRanking;
 import io.sentinelha.quorum.standby.RoleRecord;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -102,7 +103,11 @@ record SupervisorViewBuilder(EngineContext ctx, MasterRegistry registry) {
         reports.keySet().retainAll(master.proxies.registered.keySet());
         details.put(
             master.name,
-            new StandbyDetails(master.mode.marks, reports, master.mode.followedSource));
+            new StandbyDetails(
+                master.mode.marks,
+                reports,
+                master.mode.followedSource,
+                new CopyRanking(ctx, master).risk()));
       }
     }
     return details;

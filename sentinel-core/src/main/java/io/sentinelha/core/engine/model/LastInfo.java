@@ -210,7 +210,7 @@ public record LastInfo(
   }
 
   /** Whether it replicates now. A promoted replica keeps its last {@link #replicationUp}. */
-  boolean isLinked() {
+  public boolean isLinked() {
     return isReplica && replicationUp;
   }
 

@@ -1,5 +1,8 @@
 package io.sentinelha.core.engine.model;
 
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.History;
+import io.sentinelha.core.engine.NodeData;
 import io.sentinelha.core.engine.SavedRole;
 import io.sentinelha.core.engine.StandbyView;
 import io.sentinelha.core.engine.context.EngineTime;
@@ -7,11 +10,17 @@ import io.sentinelha.quorum.standby.Marks;
 import io.sentinelha.quorum.standby.ReceivedLog;
 import io.sentinelha.quorum.standby.RoleRecord;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** A group's mode, and what the group has received as a standby. */
 public final class ModeState {
+
+  /** A head's data when it had everything that the standby had received. */
+  public record FedCopy(Endpoint node, NodeData data) {}
+
+  private static final String OWN_HISTORY = "master_";
 
   public RoleRecord record;
 
@@ -41,6 +50,9 @@ public final class ModeState {
   /** See {@link StandbyView#completeAt}. */
   public Optional<Long> completeAt = Optional.empty();
 
+  /** It outlasts the node's restart, in which an append-only file loses the offset. */
+  public Optional<FedCopy> lastFed = Optional.empty();
+
   ModeState(SavedRole saved) {
     this.record = saved.record();
     this.received = ReceivedLog.restored(saved.received());
@@ -62,6 +74,39 @@ public final class ModeState {
   /** Whether an operator has ever given the group a mode. */
   public boolean wasGiven() {
     return record.chosen().since() > 0;
+  }
+
+  /** The replication ID under which this supervisor last saw the group have a real master. */
+  public Optional<String> ownHistory() {
+    return marks.values().keySet().stream()
+        .filter(name -> name.startsWith(OWN_HISTORY))
+        .map(name -> name.substring(OWN_HISTORY.length()))
+        .findAny();
+  }
+
+  public Marks marksWithOwnHistory(String id) {
+    Marks rest = marks.without(OWN_HISTORY);
+    return Marks.isValid(OWN_HISTORY + id, 0) ? rest.with(OWN_HISTORY + id, 0) : rest;
+  }
+
+  /**
+   * Whether one supervisor can tell without its peers that the group is a primary. Its record is
+   * not enough, since it may have lost its state or missed a change. A standby's nodes have the
+   * source's replication ID, and those of a stopped group have its guard.
+   */
+  boolean isEvidentlyPrimary(List<DataNode> nodes) {
+    List<String> ids =
+        nodes.stream()
+            .filter(DataNode::isReachable)
+            .flatMap(node -> node.data().history().stream())
+            .map(History::id)
+            .toList();
+    return takesWrites()
+        && record.isSettled()
+        && nodes.stream()
+            .filter(DataNode::isReachable)
+            .noneMatch(node -> node.feed.isPresent() || node.guardPoll.found.isStopped())
+        && ownHistory().filter(own -> ids.isEmpty() || ids.contains(own)).isPresent();
   }
 
   SavedRole saved() {

@@ -437,7 +437,7 @@ public final class MonitoredMaster extends Schedulable {
   /** Whether even a forced failover needs a majority. */
   public boolean needsVotesWhenForced() {
     return failover.planned().isPresent()
-        || mayBeStandby()
+        || (mayBeStandby() && !mode.isEvidentlyPrimary(nodes()))
         || group.settings.isLossless()
         || node().info().report().flatMap(Report::view).isPresent();
   }

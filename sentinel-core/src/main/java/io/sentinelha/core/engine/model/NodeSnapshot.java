@@ -15,6 +15,8 @@ import io.sentinelha.quorum.view.Report;
  * @param isRequested a switchover names it, which overrides zone-policy
  * @param isUnrelated an unrelated server seems to have taken its address
  * @param isReassigned that is certain, by its host name or because it is in another monitored group
+ * @param awaitsSource it belongs to a standby whose link is down, so it can neither sync nor be
+ *     copied
  */
 public record NodeSnapshot(
     Endpoint address,
@@ -28,7 +30,8 @@ public record NodeSnapshot(
     String zone,
     boolean isRequested,
     boolean isUnrelated,
-    boolean isReassigned) {
+    boolean isReassigned,
+    boolean awaitsSource) {
 
   /** No server listens on port 0. Its own address would block a replica in a TLS 1.3 handshake. */
   public static final Endpoint NO_MASTER = new Endpoint("127.0.0.1", 0);
@@ -46,7 +49,8 @@ public record NodeSnapshot(
         zone,
         true,
         isUnrelated,
-        isReassigned);
+        isReassigned,
+        awaitsSource);
   }
 
   public boolean isDown() {

@@ -28,6 +28,7 @@ public final class NodeSnapshots {
             .flatMap(SwitchoverRequest::to)
             .equals(Optional.of(node.address)),
         master.topology.isUnrelated(node),
-        master.topology.isAddressReassigned(node));
+        master.topology.isAddressReassigned(node),
+        master.mode.followsSource() && master.node().feed.filter(feed -> !feed.isUp()).isPresent());
   }
 }

@@ -4,6 +4,7 @@ import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.History;
+import io.sentinelha.core.engine.NodeData;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.StandbyView;
@@ -12,6 +13,7 @@ import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.ModeState;
 import io.sentinelha.core.engine.model.MonitoredMaster;
+import io.sentinelha.quorum.standby.FailoverBound;
 import io.sentinelha.quorum.standby.Generations;
 import io.sentinelha.quorum.standby.GroupRole;
 import io.sentinelha.quorum.standby.ReceivedLog;
@@ -81,6 +83,11 @@ public record LinkWatch(EngineContext ctx, MonitoredMaster master) {
             new ReplicationState(own.id(), own.offset(), own.previousId(), own.forkedAt() - 1),
             isLinked,
             requestedAt);
+    if (isLinked || !mode.received.histories().equals(before.histories())) {
+      NodeData data = new NodeData(info.history(), info.keys(), info.keyStats(), false);
+      mode.lastFed = Optional.of(new ModeState.FedCopy(master.node().address, data));
+    }
+    records.mark(FailoverBound.receiving(mode.marks, mode.received.at(ctx.now)));
     if (!mode.received.hasIdsOf(before)) {
       master.scheduleSave();
     }
@@ -104,8 +111,9 @@ public record LinkWatch(EngineContext ctx, MonitoredMaster master) {
       long at = ctx.now - event.status().lagMillis();
       mode.completeAt = Optional.of(Math.max(at, mode.completeAt.orElse(at)));
     }
-    new ModeRecords(ctx, master)
-        .mark(new Generations(mode.marks, mode.record.chosen()).seeing(event.fields()));
+    ModeRecords records = new ModeRecords(ctx, master);
+    records.mark(FailoverBound.seeing(mode.marks, event.fields()));
+    records.mark(new Generations(mode.marks, mode.record.chosen()).seeing(event.fields()));
     master.viewChanged();
   }
 }

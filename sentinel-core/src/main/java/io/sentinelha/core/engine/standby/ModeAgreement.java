@@ -28,7 +28,8 @@ record ModeAgreement(EngineContext ctx, MonitoredMaster master) {
     long epoch = stage.epoch().value();
     Optional<ModeRequest> request =
         stage.reason() instanceof Reelection r ? r.mode() : Optional.empty();
-    if (master.mode.agreedIn == epoch || (request.isEmpty() && !master.mayBeStandby())) {
+    boolean isAlone = stage.forced() && !master.needsVotesWhenForced();
+    if (isAlone || master.mode.agreedIn == epoch || (request.isEmpty() && !master.mayBeStandby())) {
       return true;
     }
     ModeRecords records = new ModeRecords(ctx, master);

@@ -1,6 +1,5 @@
 package io.sentinelha.core.engine.standby;
 
-import io.sentinelha.core.engine.DataOrder;
 import io.sentinelha.core.engine.EngineReply;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.Timings;
@@ -17,7 +16,6 @@ import io.sentinelha.core.engine.model.Failover.Selecting;
 import io.sentinelha.core.engine.model.FailoverReason.ModeRequest;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.quorum.standby.RoleRecord;
-import java.util.Comparator;
 import java.util.Optional;
 
 /**
@@ -103,7 +101,9 @@ public record ModeChange(EngineContext ctx, MonitoredMaster master) implements M
       return false;
     }
     Optional<DataNode> ahead =
-        master.mode.followsSource() ? Optional.empty() : replicaWithMoreData();
+        master.mode.followsSource()
+            ? Optional.empty()
+            : new CopyRanking(ctx, master).replicaWithMoreData();
     if (ahead.isEmpty()) {
       master.advance(stage.toSendingPromotion(master.node(), ctx.now));
     } else if (master.node().infoRequestedAt() < ahead.get().info().receivedAt()) {
@@ -113,23 +113,5 @@ public record ModeChange(EngineContext ctx, MonitoredMaster master) implements M
       new ReplicaPromotion(ctx, master).begin(stage, ahead.get());
     }
     return true;
-  }
-
-  /**
-   * A head that restarts from an old snapshot gets the rest from the source. If the source is gone,
-   * its promotion would erase that rest on the replicas, which could not sync from it meanwhile.
-   */
-  private Optional<DataNode> replicaWithMoreData() {
-    return master.replicas().stream()
-        .filter(r -> r.isReachable() && !r.info().isLoading() && !master.topology.isUnrelated(r))
-        .filter(r -> r.feed.isPresent() ? !r.feed.get().isUp() : isCutOff(r))
-        .filter(r -> r.info().priority() > 0)
-        .filter(r -> DataOrder.of(master.node().data(), r.data()).isLess())
-        .max(Comparator.comparingLong(r -> r.data().offset()));
-  }
-
-  /** A replica whose link is up may only seem ahead, because its INFO is newer. */
-  private static boolean isCutOff(DataNode replica) {
-    return replica.info().isReplica() && !replica.info().replicationUp();
   }
 }

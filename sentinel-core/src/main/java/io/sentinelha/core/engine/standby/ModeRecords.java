@@ -12,12 +12,15 @@ import io.sentinelha.core.engine.model.ModeState;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.PeerState;
 import io.sentinelha.quorum.Epoch;
+import io.sentinelha.quorum.standby.DiscardConsent;
+import io.sentinelha.quorum.standby.FailoverBound;
 import io.sentinelha.quorum.standby.Generations;
 import io.sentinelha.quorum.standby.GroupRole;
 import io.sentinelha.quorum.standby.Marks;
 import io.sentinelha.quorum.standby.ReceivedLog;
 import io.sentinelha.quorum.standby.RoleRecord;
 import java.util.List;
+import java.util.Optional;
 
 /** Keeps this supervisor's {@link RoleRecord}, and exchanges it with the peers. */
 public record ModeRecords(EngineContext ctx, MonitoredMaster master) {
@@ -37,6 +40,10 @@ public record ModeRecords(EngineContext ctx, MonitoredMaster master) {
     if (after.chosen().since() != before.chosen().since()) {
       mode.received = ReceivedLog.EMPTY; // The new command may name another source.
       mode.followedSource = "";
+      mark(DiscardConsent.afterLeaving(before.chosen(), FailoverBound.forgotten(mode.marks)));
+    }
+    if (mode.followsSource() && !before.chosen().kind().followsSource()) {
+      mode.lastFed = Optional.empty();
     }
     mode.version = master.scheduleSave();
     // The next election must have a higher ballot, also after most supervisors lost their state.
@@ -84,6 +91,18 @@ public record ModeRecords(EngineContext ctx, MonitoredMaster master) {
           new Effect.Answer(event.requestId(), reply),
           new Effect.Answer(event.requestId(), new EngineReply.OkWithMessage(RoleAnswer.UNSAVED)));
     }
+  }
+
+  /** Saves an operator's consent before the role that it limits. */
+  public void consent(Event.ConsentGiven event) {
+    mark(event.consent().in(master.mode.marks));
+    EngineReply unsaved =
+        new EngineReply.Refused(
+            "ERR This supervisor cannot save its state; its log names the file");
+    ctx.durability.whenSaved(
+        master.scheduleSave(),
+        new Effect.Answer(event.requestId(), EngineReply.OK),
+        new Effect.Answer(event.requestId(), unsaved));
   }
 
   public void answered(PeerState peerState, Event.RoleAnswered event) {

@@ -9,8 +9,10 @@ import io.sentinelha.core.engine.HandoverRequest;
 import io.sentinelha.core.engine.LinkId;
 import io.sentinelha.core.engine.ProxyState;
 import io.sentinelha.quorum.Epoch;
+import io.sentinelha.quorum.standby.DiscardConsent;
 import io.sentinelha.quorum.standby.LinkStatus;
 import io.sentinelha.quorum.standby.RoleRecord;
+import io.sentinelha.quorum.view.Position;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
@@ -36,6 +38,7 @@ final class EventTest {
           Map.entry(Map.class, Map.of()),
           Map.entry(HandoverRequest.class, new HandoverRequest("unknown", "unknown")),
           Map.entry(LinkId.class, new LinkId(99)),
+          Map.entry(DiscardConsent.class, new DiscardConsent(1, "r", new Position("a", 1))),
           Map.entry(RoleRecord.class, RoleRecord.NONE),
           Map.entry(LinkStatus.class, LinkStatus.of(Map.of("link-state", "idle")).orElseThrow()),
           Map.entry(ProxyState.Status.class, new ProxyState.Status("unknown", "p:1", "", 1, 2, 3)),

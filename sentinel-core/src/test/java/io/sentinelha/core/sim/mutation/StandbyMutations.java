@@ -53,8 +53,8 @@ final class StandbyMutations {
               "a restart passes for a failover",
               NOT_ERASED,
               "SyncRule",
-              "&& master.uptimeMillis() > data.ageMillis().getAsLong()",
-              ""),
+              "master.uptimeMillis() > data.ageMillis().getAsLong()",
+              "true"),
           link(
               "a failover may lose anything",
               NOT_ERASED,

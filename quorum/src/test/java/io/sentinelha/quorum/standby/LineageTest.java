@@ -1,0 +1,61 @@
+package io.sentinelha.quorum.standby;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sentinelha.quorum.standby.Lineage.Fork;
+import io.sentinelha.quorum.view.Position;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+final class LineageTest {
+
+  private static final ReplicationState MASTER = new ReplicationState("d", 900, "c", 300);
+
+  private static Lineage published(String... texts) {
+    return Lineage.NONE.withPublished(
+        Stream.of(texts).map(text -> Map.of(Lineage.PUBLISHED, text)).toList());
+  }
+
+  @Test
+  void theLowestForkLimitsWhatIsShared() {
+    assertThat(published("fork_a_b:200", "fork_b_c:150").shares(MASTER, "a")).isEqualTo(150);
+  }
+
+  @Test
+  void gapsCyclesAndMalformedTextConnectNothing() {
+    assertThat(published("fork_a_b:200", "fork_b_c:x").shares(MASTER, "a")).isNegative();
+    assertThat(published("fork_d_c:1").shares(MASTER, "a")).isNegative();
+    assertThat(Fork.of(new ReplicationState("not an id", 1, "a", 1))).isEmpty();
+  }
+
+  @Test
+  void oneWitnessOfAHandoverIsEnough() {
+    Lineage lineage = published("fork_c_d:300", "fork_c_d_handover:300", "fork_b_c:200");
+
+    assertThat(lineage.isHandedOver(MASTER, "c")).isTrue();
+    assertThat(lineage.isHandedOver(MASTER, "b")).isFalse();
+  }
+
+  @Test
+  void theLatestSixteenForksAreSaved() {
+    Lineage lineage = Lineage.NONE;
+    for (int i = 0; i < 20; i++) {
+      lineage = lineage.with(new Fork("h" + i, "h" + (i + 1), i, i % 2 == 0));
+    }
+
+    assertThat(published(lineage.toString()).forks())
+        .hasSize(16)
+        .startsWith(new Fork("h4", "h5", 4, true));
+  }
+
+  @Test
+  void aConsentCoversTheNewIdOfTheSameMasterButNoOlderSnapshot() {
+    DiscardConsent consent = new DiscardConsent(0, "run", new Position("c", 400));
+    ReplicationState renamed = new ReplicationState("e", 0, "0", -2);
+
+    assertThat(consent.covers(renamed, "run", Lineage.NONE)).isTrue();
+    assertThat(consent.covers(renamed, "restarted", Lineage.NONE)).isFalse();
+    assertThat(consent.covers(MASTER, "run", Lineage.NONE)).isFalse();
+  }
+}
