@@ -14,6 +14,7 @@ import io.sentinelha.it.checker.RollingUpgrade.UpgradeOrder;
 import io.sentinelha.it.checker.commands.CommandCheck;
 import io.sentinelha.it.checker.compare.ComparisonCheck;
 import io.sentinelha.it.checker.power.PowerCycleCheck;
+import io.sentinelha.it.checker.standby.StandbyCheck;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -334,6 +335,12 @@ public final class CheckerCommand {
       name = "power-cycle",
       description = "Stop and boot a group from 'sentinel init', and compare with redis-sentinel.")
   int powerCycle(@Mixin PowerCycleCheck check)
+      throws IOException, InterruptedException, ExecutionException {
+    return execute(check);
+  }
+
+  @Command(description = "Follow a drawn source through maintenance, and take over from it.")
+  int standby(@Mixin StandbyCheck check)
       throws IOException, InterruptedException, ExecutionException {
     return execute(check);
   }

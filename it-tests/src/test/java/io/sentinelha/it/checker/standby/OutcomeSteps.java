@@ -1,0 +1,184 @@
+package io.sentinelha.it.checker.standby;
+
+import static io.sentinelha.it.checker.RuleViolation.require;
+
+import io.sentinelha.it.checker.Polling;
+import io.sentinelha.it.checker.commands.OperatorShell.CommandResult;
+import io.sentinelha.it.checker.standby.StandbySchedule.Outcome;
+import io.sentinelha.it.checker.standby.StandbySchedule.SourceTrait;
+import io.sentinelha.resp.client.RespClient;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+
+/** Ends a run: the standby becomes the primary, and must have every write that it had. */
+record OutcomeSteps(
+    SitePair pair,
+    CheckedSite source,
+    CheckedSite standby,
+    ClientModel clients,
+    boolean hasWayBack) {
+
+  private static final String KEEP_FILES = "--keep-source-files";
+
+  /** How long a stale replica runs alone. The supervisors may or may not make it the head. */
+  private static final Duration HEAD_START = Duration.ofSeconds(10);
+
+  OutcomeSteps(SitePair pair, boolean hasWayBack) {
+    this(pair, pair.source(), pair.standby(), pair.clients(), hasWayBack);
+  }
+
+  void run(Outcome outcome) throws IOException, InterruptedException {
+    if (source.shape.has(SourceTrait.OTHER_USER)) {
+      addMissingUser();
+    }
+    switch (outcome) {
+      case SWITCHOVER -> switchOver();
+      case DISASTER -> disaster();
+      case DISASTER_WITH_STALE_REPLICA -> disasterWithStaleReplica();
+      case EMPTY_SOURCE -> rebuildSource();
+      case EMPTY_SOURCE_DURING_SYNC -> {
+        source.restartWith("rdb-key-save-delay", "5000000");
+        awaitCriticalFinding(standby, "a source with new replication IDs");
+        pair.attempt("follow --discard --yes --timeout 3s");
+        Eventually.holds(() -> require(source.fullSyncsServed() > 0, "no full sync begins"));
+        rebuildSource();
+      }
+    }
+  }
+
+  private void addMissingUser() throws IOException, InterruptedException {
+    try (RespClient client = standby.proxy.connect(clients.user)) {
+      SiteProcess.checked(client, "GET", "round");
+      CommandResult dryRun = pair.attempt("switchover --dry-run");
+      require(
+          dryRun.status() != 0 && dryRun.output().contains(clients.user),
+          "the dry run overlooks a client that would lose its login");
+    }
+    String rules = SiteConfigs.applicationRules(clients.user);
+    for (SiteProcess node : standby.nodes) {
+      node.call("ACL SETUSER " + clients.user + " " + rules);
+      node.configure("user " + clients.user, rules);
+    }
+  }
+
+  private void switchOver() throws IOException, InterruptedException {
+    boolean keepsFiles =
+        pair.run("switchover --dry-run").contains(KEEP_FILES)
+            && source.shape.has(SourceTrait.INCLUDED_USERS);
+    SiteProcess former = source.master();
+
+    try (BackgroundWriters writers =
+        new BackgroundWriters(clients, List.of(former, standby.proxy))) {
+      pair.run(keepsFiles ? "switchover --yes " + KEEP_FILES : "switchover --yes");
+      writers.finish(standby.master());
+    }
+    clients.requireRefusedBy(former);
+    requirePrimary();
+
+    pair.log().accept("the stopped source restarts");
+    source.stop();
+    source.start();
+    if (!keepsFiles) {
+      clients.requireRefusedBy(source.master());
+    }
+    if (hasWayBack) {
+      source.awaitHealthy();
+      pair.reversed().link(false);
+      followBack();
+    } else {
+      pair.run("cleanup --yes");
+      requirePrimary();
+    }
+  }
+
+  private void disaster() throws IOException, InterruptedException {
+    for (SiteProcess node : source.nodes) {
+      Eventually.holds(() -> node.call("SAVE"));
+    }
+    source.close();
+    pair.run("promote --dry-run");
+    pair.run("promote --yes");
+    requirePrimary();
+
+    pair.log().accept("the source returns");
+    source.start();
+    source.awaitHealthy();
+    if (hasWayBack) {
+      pair.reversed().link(false);
+      awaitCriticalFinding(standby, "two primaries at the newer site");
+      awaitCriticalFinding(source, "two primaries at the older site");
+      require(
+          pair.attempt("follow --discard --yes").status() != 0, "follow erases the newer primary");
+      followBack();
+    }
+    clients.requireOn(List.of(standby.master()));
+  }
+
+  private void followBack() throws IOException, InterruptedException {
+    pair.reversed().run("follow --discard --yes");
+    new CopyVerdict(pair.reversed()).requireFollowing();
+  }
+
+  private void disasterWithStaleReplica() throws IOException, InterruptedException {
+    SiteProcess head = standby.master();
+    List<SiteProcess> stale = standby.replicas();
+    for (SiteProcess replica : stale) {
+      replica.stop();
+    }
+    clients.write(source.master());
+    Eventually.holds(() -> clients.requireOn(List.of(head)));
+    source.close();
+    head.stop();
+    CheckedSite.start(stale);
+    var unused = Polling.until(HEAD_START, () -> standby.master() != head);
+    CheckedSite.start(List.of(head));
+    standby.awaitSeen(head);
+
+    CommandResult result = pair.attempt("promote --yes");
+    if (result.status() == 0) {
+      requirePrimary();
+    } else {
+      require(
+          result.output().contains(":" + head.port),
+          "promote refuses without showing the fullest copy: " + result.output());
+      clients.requireOn(List.of(head));
+    }
+  }
+
+  private void rebuildSource() throws IOException, InterruptedException {
+    source.close();
+    source.install();
+    for (SiteProcess node : source.nodes) {
+      node.configure(
+          "user link",
+          SiteConfigs.linkRules(SiteConfigs.password("link"))
+              + " >"
+              + SiteConfigs.password("link-2"));
+    }
+    source.startNew();
+    Eventually.holds(
+        () ->
+            require(
+                !standby.findings().critical().isEmpty() || standby.master().data().isEmpty(),
+                "status overlooks an empty source: " + standby.findings()));
+    clients.requireOn(standby.nodes);
+    require(
+        pair.attempt("follow --discard --yes").status() != 0,
+        "follow copies an empty source without --force");
+    pair.run("promote --yes");
+    requirePrimary();
+  }
+
+  private void requirePrimary() throws IOException, InterruptedException {
+    clients.requireOn(List.of(standby.master()));
+    clients.write(standby.proxy);
+    Eventually.holds(() -> clients.requireOn(standby.nodes));
+  }
+
+  private static void awaitCriticalFinding(CheckedSite site, String cause)
+      throws InterruptedException {
+    Eventually.holds(
+        () -> require(!site.findings().critical().isEmpty(), "status overlooks " + cause));
+  }
+}
