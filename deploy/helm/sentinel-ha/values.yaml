@@ -9,6 +9,7 @@ serviceAccount: {} # For example: { create: true, annotations: {} }
 extraDeploy: []
 
 writeSafety: guarded
+server: "" # stock or bundled. For lossless Redis or Valkey, set stock.
 
 image:
   repository: redis

@@ -28,6 +28,8 @@ ask() {
       read -rd '' kind number host port extra _ <<<"$reply"
       # A standby's head is the master, and is told the address of its link instead.
       if [ "$extra" = link ]; then extra="link $host $port" host=$OWN_NAME; fi
+      # A start without a role is safe in any epoch, and names no master.
+      if [ "$extra" = unassigned ]; then extra="unassigned $host $port" host='' number=0; fi
       if [[ $host ]] && ! is_own_pod "$host"; then
         replies+="${supervisor%%.*}: $MASTER_SET is another group, whose master is $host. Install this one with another sentinel.masterSet."$'\n'
         continue

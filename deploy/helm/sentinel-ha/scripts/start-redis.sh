@@ -22,7 +22,8 @@ until ask_role start-role waited $SECONDS ${empty:+"$empty"} && [[ $answer =~ ma
   esac
   shown=$replies && sleep 1
 done
-save_record
+# Without a master, the record is left to the readiness probe, which needs the file.
+if [[ $master ]]; then save_record; else : >>"$record"; fi
 
 # With appendonly, the server would ignore a snapshot and start empty. It converts one of this name.
 if [[ $(<"$config/persistence") == aof && $files == */dump.rdb ]]; then
@@ -31,7 +32,7 @@ fi
 [ "$answer" = replica ] || master=
 read -r state link_host link_port <<<"$detail"
 case $state in
-  link) master='' options=(--replicaof "$link_host" "$link_port") ;;
+  link | unassigned) master='' options=(--replicaof "$link_host" "$link_port") ;;
   stopped) # The supervisors subtract the million when this source may write again.
     while read -r name value _; do
       case $name in min-replicas-to-write) least=$value ;; min-replicas-max-lag) lag=$value ;; esac

@@ -45,6 +45,10 @@ maxmemory {{ . }}
 {{- if not (and (gt $least 0) (include "ha.isPersistent" .Values.replica)) -}}
 {{- fail (printf "writeSafety %s needs replica.persistence.enabled, and a replica.minReplicasToWrite of at least 1" .Values.writeSafety) -}}
 {{- end }}
+{{- end }}
+{{- if include "ha.proxiesWait" . }}
+appendfsync always
+{{- else if include "ha.isBundled" . }}
 bind * -::*
 appendfsync always
 sync-replicas {{ $least }}
@@ -109,7 +113,7 @@ sentinel announce-hostnames yes
 {{- with $master := include "ha.master" . }}
 {{- /* This address must never change: a supervisor would take that for an order to forget the master
 that it has saved. So stock servers keep the one that the first chart gave them. */}}
-sentinel monitor {{ $master }} {{ $name }}-redis-0.{{ if not (include "ha.isLossless" $) }}{{ $name }}-headless.{{ end }}{{ $domain }} 6379 {{ $s.quorum }}
+sentinel monitor {{ $master }} {{ $name }}-redis-0.{{ if not (include "ha.isBundled" $) }}{{ $name }}-headless.{{ end }}{{ $domain }} 6379 {{ $s.quorum }}
 {{- range include "ha.settings" $ | splitList "\n" }}
 sentinel {{ replace " " (print " " $master " ") . }}
 {{- end }}
@@ -140,6 +144,9 @@ master {{ include "ha.master" . }}
 {{ include "ha.listen" (list . 6379) }}
 {{ if include "ha.tlsSecret" . }}tls-{{ end }}replica-port 6380
 hold-timeout {{ include "ha.duration" .Values.sentinel.downAfterMilliseconds | add 10000 | min 86400000 }}
+{{- if include "ha.proxiesWait" . }}
+wait-replicas {{ .Values.replica.minReplicasToWrite }}
+{{- end }}
 {{ .Values.proxy.configuration }}
 {{- end }}
 

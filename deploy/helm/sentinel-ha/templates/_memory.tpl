@@ -25,7 +25,7 @@ Shared supervisors are no older than the default, so their groups have always ha
 
 {{/* The memory limit, if the server would know nothing of it. The bundled server reads it itself. */}}
 {{- define "ha.unknownLimit" -}}
-{{- if not (or (include "ha.isLossless" .) (regexMatch "(?im)^[ \t]*maxmemory[ \t]" (default "" .Values.commonConfiguration))) -}}
+{{- if not (or (include "ha.isBundled" .) (regexMatch "(?im)^[ \t]*maxmemory[ \t]" (default "" .Values.commonConfiguration))) -}}
 {{ ((.Values.replica.resources).limits).memory | default "" }}
 {{- end }}
 {{- end }}

@@ -98,9 +98,27 @@ supervisors that know each other also exchange hellos directly, where their logi
 {{ if not (or $hasOwnSecret (include "ha.predatesSignedHellos" .)) }}true{{ end }}
 {{- end }}
 
-{{/* Whether the data pods run the bundled server. */}}
 {{- define "ha.isLossless" -}}
 {{ if has .Values.writeSafety (list "lossless" "linearizable") }}true{{ end }}
+{{- end }}
+
+{{/* Whether the data pods run the bundled server, as a lossless release does by default. */}}
+{{- define "ha.isBundled" -}}
+{{- $server := .Values.server | default (ternary "stock" "bundled" (empty (include "ha.isLossless" .))) -}}
+{{- if and (eq $server "bundled") (not (include "ha.isLossless" .)) -}}
+{{- fail "server=bundled needs writeSafety lossless or linearizable" -}}
+{{- end -}}
+{{ if eq $server "bundled" }}true{{ end }}
+{{- end }}
+
+{{/* Whether the proxies hold each reply until replicas have the write, which stock servers cannot. */}}
+{{- define "ha.proxiesWait" -}}
+{{- if and (include "ha.isLossless" .) (not (include "ha.isBundled" .)) -}}
+{{- if eq .Values.writeSafety "linearizable" }}{{ fail "writeSafety linearizable needs the bundled server: remove server=stock, or choose lossless" }}{{ end -}}
+{{- if not (include "ha.hasProxy" .) }}{{ fail "writeSafety lossless with server=stock needs proxy.enabled, because the proxies confirm the writes" }}{{ end -}}
+{{- if include "ha.predatesSignedHellos" . }}{{ fail "writeSafety lossless with server=stock needs a sentinel.image.tag later than 1.3.0: remove the tag, or raise it" }}{{ end -}}
+true
+{{- end -}}
 {{- end }}
 
 {{/* Takes the values of a component. */}}

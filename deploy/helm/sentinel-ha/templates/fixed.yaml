@@ -1,11 +1,11 @@
 {{- /* What no upgrade may change. Argo CD renders without lookups, but applies these objects first. */}}
 {{- $name := include "ha.name" . }}
-{{- $isLossless := not (empty (include "ha.isLossless" .)) }}
+{{- $isBundled := not (empty (include "ha.isBundled" .)) }}
 {{- $hasUsers := toString (not (empty (include "ha.usersSecret" .))) }}
 {{- with (lookup "apps/v1" "StatefulSet" .Release.Namespace (print $name "-redis")).spec }}
 {{- $server := first .template.spec.containers }}
-{{- if ne (has "/config/start-server.sh" $server.command) $isLossless }}
-{{- fail "writeSafety cannot change between guarded and the other levels, because they run different servers: install a new release, and import the data" }}
+{{- if ne (has "/config/start-server.sh" $server.command) $isBundled }}
+{{- fail "a release cannot change between stock and bundled servers. To make Redis or Valkey lossless, also set server=stock. Otherwise install a new release, and import the data" }}
 {{- end }}
 {{- if ne (toString (contains "REPLICATION_PASSWORD" (toJson $server.env))) $hasUsers }}
 {{- fail (printf "service users cannot be turned on or off, because old and new pods could not log in to each other: keep auth.enabled, auth.existingUsersSecret and the Secret %s-service-users as they were" $name) }}
@@ -49,7 +49,7 @@ kind: ConfigMap
 {{ include "ha.metadata" (dict "root" . "suffix" "fixed" "annotations" $first) }}
 immutable: true
 data:
-  server: {{ ternary "bundled" "stock" $isLossless }}
+  server: {{ ternary "bundled" "stock" $isBundled }}
   service-users: {{ quote $hasUsers }}
 ---
 # A second one, because existing releases cannot add a key to the first.

@@ -1,6 +1,6 @@
 {{- if include "ha.hasData" . }}
 {{- $pod := dict "root" . "component" "redis" "values" .Values.replica }}
-{{- $isLossless := include "ha.isLossless" . }}
+{{- $isBundled := include "ha.isBundled" . }}
 {{- /* The last third of the grace period is for the server to save its data. */}}
 {{- $handOver := div (mul (include "ha.gracePeriod" $pod) 2) 3 }}
 {{- /* Off unless asked for: the supervisors decide whether a busy master is down. */}}
@@ -17,7 +17,7 @@
         - name: redis
           ports: [{ name: redis, containerPort: 6379 }]
           {{- include "ha.probes" (list .Values.replica (dict "startup" $alive "liveness" $alive)) | indent 10 }}
-          {{- if $isLossless }}
+          {{- if $isBundled }}
           {{- /* Without a limit, the JVM would size its heap for the whole node. */}}
           resources: {{ merge (deepCopy (.Values.replica.resources | default dict)) (dict "limits" (dict "memory" "1Gi")) | toJson }}
           {{- include "ha.ownImage" . | nindent 10 }}

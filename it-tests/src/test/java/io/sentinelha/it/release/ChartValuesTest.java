@@ -59,6 +59,10 @@ final class ChartValuesTest {
           sentinel: {image: {repository: bitnami/redis-sentinel}} | name the image of Sentinel HA
           {standby: {enabled: true, source: {server: "old:6379"}}, writeSafety: lossless} | a standby cannot have
           {standby: {enabled: true, source: {server: "old:6379"}}, proxy: {enabled: false}} | needs data pods and proxies
+          server: bundled                            | needs writeSafety lossless
+          {server: stock, writeSafety: linearizable} | needs the bundled server
+          {server: stock, writeSafety: lossless, proxy: {enabled: false}} | needs proxy.enabled
+          {server: stock, writeSafety: lossless, sentinel: {image: {tag: 1.3.0}}} | later than 1.3.0
           proxy: {replicas: 2}                       | replicas
           proxy: {replicaCount: null}                | --reset-then-reuse-values
           """)
@@ -187,6 +191,23 @@ final class ChartValuesTest {
     assertThatThrownBy(
             () -> render("{writeSafety: lossless, replica: {persistence: {enabled: false}}}"))
         .hasMessageContaining("needs replica.persistence.enabled");
+  }
+
+  /** A changed monitor line or server would keep a guarded release from being converted. */
+  @Test
+  void losslessStockServersKeepTheirImageAndAddressAndGetProxiesThatWait() throws IOException {
+    assertThat(render("{writeSafety: lossless, server: stock, image: {repository: valkey/valkey}}"))
+        .contains(
+            "wait-replicas 1",
+            "appendfsync always",
+            "write-safety mymaster lossless",
+            "server: stock",
+            "[bash, /config/start-redis.sh",
+            "monitor mymaster cache-redis-0.cache-headless.")
+        .doesNotContain("sync-replicas", "[bash, /config/start-server.sh");
+    assertThat(render("writeSafety: lossless"))
+        .contains("server: bundled")
+        .doesNotContain("wait-replicas");
   }
 
   @Test
