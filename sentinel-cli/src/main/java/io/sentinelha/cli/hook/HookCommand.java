@@ -108,7 +108,10 @@ public final class HookCommand {
         "",
         "A former master first waits for a replica to take over, because its files may lack"
             + " writes. It resumes if no replica has more. If the majority needs Redis Sentinels,"
-            + " which cannot give a role, the server keeps the one that it has saved."
+            + " which cannot give a role, the server keeps the one that it has saved.",
+        "",
+        "In a lossless group, it prints 'replicaof 127.0.0.1 0' without that wait. The server then has"
+            + " no role until the supervisors give it one."
       },
       exitCodeList = {
         "0:the directive is on standard output",

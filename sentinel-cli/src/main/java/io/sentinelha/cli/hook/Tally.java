@@ -1,6 +1,7 @@
 package io.sentinelha.cli.hook;
 
 import io.sentinelha.core.engine.TextValidator;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -13,6 +14,10 @@ final class Tally {
 
   /** A supervisor that has lost its state lists fewer peers than any group has. */
   private static final int FEWEST_PEERS = 2;
+
+  // Places in an answer to START-ROLE.
+  private static final int EPOCH = 1;
+  private static final int DETAIL = 4;
 
   private final int named;
   private final Map<List<String>, Set<String>> votes = new HashMap<>();
@@ -34,7 +39,11 @@ final class Tally {
 
   void addVote(String id, List<String> answer) {
     supervisors.add(id);
-    votes.computeIfAbsent(answer, any -> new HashSet<>()).add(id);
+    List<String> vote = new ArrayList<>(answer);
+    if (vote.indexOf("unassigned") == DETAIL) {
+      vote.set(EPOCH, "0"); // A start without a role is safe in any epoch.
+    }
+    votes.computeIfAbsent(vote, any -> new HashSet<>()).add(id);
   }
 
   void addUndecided(String id, String reason) {

@@ -67,4 +67,13 @@ final class TallyTest {
     tally.addUndecided("three", "wait");
     assertThat(tally.needsRedisSentinels()).isFalse();
   }
+
+  @Test
+  void answersWithoutARoleAgreeAcrossEpochs() {
+    Tally three = new Tally(3);
+    three.addVote("a", List.of("replica", "4", "127.0.0.1", "0", "unassigned"));
+    three.addVote("b", List.of("replica", "5", "127.0.0.1", "0", "unassigned"));
+
+    assertThat(three.answer()).containsSequence("127.0.0.1", "0");
+  }
 }
