@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -21,6 +22,7 @@ import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** The {@code demo} command: starts a local group, and times a failover and a switchover. */
@@ -40,7 +42,7 @@ import picocli.CommandLine.Spec;
     },
     exitCodeListHeading = "%nExit status:%n",
     exitCodeList = {
-      "0:no acknowledged write is missing, and the proxy's client saw no error",
+      "0:no acknowledged write is missing, and a switchover gave no error",
       "1:the demo failed",
       "2:invalid command line"
     },
@@ -49,6 +51,7 @@ import picocli.CommandLine.Spec;
       "  sentinel demo",
       "  sentinel demo --refused-down-after 0     wait for the full --down-after",
       "  sentinel demo --servers redis            on an installed redis-server",
+      "  sentinel demo --lossless                 wipe the master's disk under writes",
       "  sentinel demo --server valkey-server"
     })
 public final class DemoCommand implements Callable<Integer> {
@@ -79,6 +82,13 @@ public final class DemoCommand implements Callable<Integer> {
               + " this (default: ${DEFAULT-VALUE}).")
   private int refusedDownAfter;
 
+  @Option(
+      names = "--lossless",
+      description =
+          "Instead, run a lossless group on an installed redis-server or --server. Wipe the"
+              + " master's disk while a client writes through a proxy, and count the lost writes.")
+  private boolean isLossless;
+
   @ArgGroup private final ServerChoice choice = new ServerChoice();
 
   /** The mutually exclusive options that select the data server. */
@@ -90,7 +100,7 @@ public final class DemoCommand implements Callable<Integer> {
         description =
             "Data server: 'ours' for the bundled one, or 'redis' for an installed"
                 + " redis-server (default: ours).")
-    private DemoServer.Kind kind = DemoServer.Kind.OURS;
+    private Optional<DemoServer.Kind> kind = Optional.empty();
 
     @Option(
         names = "--server",
@@ -98,11 +108,11 @@ public final class DemoCommand implements Callable<Integer> {
         description = "Data server program, by name or path, instead of --servers.")
     private String program = "";
 
-    DemoServer server() {
+    DemoServer server(DemoServer.Kind standard) {
       if (!program.isEmpty()) {
         return DemoServer.installed(program);
       }
-      return kind == DemoServer.Kind.REDIS
+      return kind.orElse(standard) == DemoServer.Kind.REDIS
           ? DemoServer.installed("redis-server")
           : DemoServer.bundled();
     }
@@ -111,7 +121,11 @@ public final class DemoCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     PrintWriter out = spec.commandLine().getOut();
-    DemoServer server = choice.server();
+    if (isLossless && choice.kind.equals(Optional.of(DemoServer.Kind.OURS))) {
+      throw new ParameterException(
+          spec.commandLine(), "--lossless runs on Redis or Valkey: omit --servers ours");
+    }
+    DemoServer server = choice.server(isLossless ? DemoServer.Kind.REDIS : DemoServer.Kind.OURS);
     out.println("starting 1 master, 2 replicas (" + server.name() + ") and 3 supervisors ...");
     out.flush();
     ScratchDirectory scratch = ScratchDirectory.create();
@@ -122,8 +136,13 @@ public final class DemoCommand implements Callable<Integer> {
         out.printf("  %-10s %s:%s%n", role, node.host(), node.port);
       }
       group.sentinelAddresses().forEach(address -> out.println("  supervisor " + address));
-      boolean worked = failOver(group, out);
-      worked &= switchOver(group, out);
+      boolean worked;
+      if (isLossless) {
+        worked = new DemoDiskLoss(group, scratch.directory(), out).run();
+      } else {
+        worked = failOver(group, out);
+        worked &= switchOver(group, out);
+      }
       out.println(worked ? "\nit worked" : "\nIT DID NOT WORK");
       out.flush();
       return worked ? 0 : CommandFailedException.FAILED;
@@ -144,18 +163,20 @@ public final class DemoCommand implements Callable<Integer> {
   private ProcessGroup.Setup setup(DemoServer server) {
     return new ProcessGroup.Setup(
         each(SelfCommandLine.command()),
-        each(server.command()),
+        isLossless ? each(server.command(), "--appendonly", "yes") : each(server.command()),
         downAfter,
         GroupSettings.DEFAULT.failoverTimeoutMillis(),
         List.of(
             "sentinel connection-refused-down-after-milliseconds "
                 + ProcessGroup.NAME
                 + " "
-                + Math.max(0, refusedDownAfter)));
+                + Math.max(0, refusedDownAfter),
+            "sentinel write-safety " + ProcessGroup.NAME + (isLossless ? " lossless" : " none")));
   }
 
-  private static List<List<String>> each(List<String> program) {
-    return ProcessGroup.alike(Stream.concat(program.stream(), Stream.of("{conf}")).toList());
+  private static List<List<String>> each(List<String> program, String... options) {
+    return ProcessGroup.alike(
+        Stream.of(program, List.of("{conf}"), List.of(options)).flatMap(List::stream).toList());
   }
 
   private boolean failOver(ProcessGroup group, PrintWriter out)

@@ -10,12 +10,15 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongFunction;
 
-/** A client that increments a counter on one connection, and never retries or reconnects. */
+/** A client that sends numbered writes on one connection, and never retries or reconnects. */
 final class DemoCounter implements AutoCloseable {
 
-  /** What the client saw. A lost connection is its last error. */
-  record Outcome(long acknowledged, List<String> errors, long slowestNanos) {}
+  /**
+   * The numbers of the acknowledged writes, and the errors. A lost connection is its last error.
+   */
+  record Outcome(List<Long> acknowledged, List<String> errors, long slowestNanos) {}
 
   static final String KEY = "demo:counter";
 
@@ -23,11 +26,18 @@ final class DemoCounter implements AutoCloseable {
   private static final long PAUSE_NANOS = Duration.ofMillis(1).toNanos();
 
   private final RespClient client;
+  private final LongFunction<List<String>> write;
   private final AtomicLong replies = new AtomicLong();
+  private final AtomicLong successes = new AtomicLong();
   private final CompletableFuture<Outcome> outcome;
   private volatile boolean stopped;
 
   DemoCounter(int port) throws IOException {
+    this(port, number -> List.of("INCR", KEY));
+  }
+
+  DemoCounter(int port, LongFunction<List<String>> write) throws IOException {
+    this.write = write;
     client = new RespClient(port, TIMEOUT_MILLIS);
     outcome =
         CompletableFuture.supplyAsync(this::run, work -> new Thread(work, "demo-counter").start());
@@ -35,16 +45,17 @@ final class DemoCounter implements AutoCloseable {
 
   private Outcome run() {
     List<String> errors = new ArrayList<>();
-    long acknowledged = 0;
+    List<Long> acknowledged = new ArrayList<>();
     long slowest = 0;
     try {
       while (!stopped) {
         long sent = System.nanoTime();
-        client.send("INCR", KEY);
+        client.send(write.apply(replies.get()).toArray(String[]::new));
         if (client.receive(TIMEOUT_MILLIS) instanceof RespValue.ErrorReply error) {
           errors.add(error.message());
         } else {
-          acknowledged++;
+          acknowledged.add(replies.get());
+          successes.incrementAndGet();
         }
         slowest = Math.max(slowest, System.nanoTime() - sent);
         replies.incrementAndGet();
@@ -58,11 +69,20 @@ final class DemoCounter implements AutoCloseable {
 
   /** Waits for this many further replies, or until the connection is lost. */
   void awaitReplies(int count) {
-    long wanted = replies.get() + count;
+    await(replies, count);
+  }
+
+  /** The same, without counting errors. */
+  void awaitAcknowledged(int count) {
+    await(successes, count);
+  }
+
+  private void await(AtomicLong counter, int count) {
+    long wanted = counter.get() + count;
     Await.until(
         "the client has " + wanted + " replies",
         TIMEOUT_MILLIS,
-        () -> outcome.isDone() || replies.get() >= wanted);
+        () -> outcome.isDone() || counter.get() >= wanted);
   }
 
   /** Stops after the outstanding reply, so that the counter can be compared with the outcome. */

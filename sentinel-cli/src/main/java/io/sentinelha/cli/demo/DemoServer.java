@@ -35,7 +35,7 @@ record DemoServer(String name, List<String> command) {
           "this demo needs "
               + program
               + ", which is not installed (Debian: apt-get install redis-server);"
-              + " without --servers and --server it runs on the bundled server");
+              + " without --lossless, --servers and --server it runs on the bundled server");
     }
     return new DemoServer(program, List.of(program));
   }

@@ -25,12 +25,12 @@ final class DemoSwitchover {
       out.printf("  the master moved from port %s to port %s%n", former.port(), next.port());
       out.printf(
           "  %s increments were acknowledged, and the counter is %s%n",
-          seen.acknowledged(), counter);
+          seen.acknowledged().size(), counter);
       seen.errors().stream().distinct().forEach(error -> out.println("  error: " + error));
       out.printf(
           "%nclient errors: %s; the slowest write took %.0f ms%n",
           seen.errors().size(), seen.slowestNanos() / 1e6);
-      return seen.errors().isEmpty() && counter.equals(Long.toString(seen.acknowledged()));
+      return seen.errors().isEmpty() && counter.equals(Long.toString(seen.acknowledged().size()));
     }
   }
 
