@@ -40,8 +40,9 @@ record Installation(PowerSchedule schedule, Path launcher, Path files, boolean i
       """;
 
   void runInit() throws IOException {
-    List<String> command =
-        new ArrayList<>(List.of(launcher.toString(), "init", files.toString(), "--no-proxy"));
+    List<String> command = new ArrayList<>(List.of(launcher.toString(), "init", files.toString()));
+    // No proxy runs in either case: the client confirms its own writes with WAIT.
+    command.add(schedule.isLossless() ? "--write-safety=lossless" : "--no-proxy");
     command.addAll(List.of("--hosts", HOSTS, "--server", serverName()));
     if (!schedule.tls()) {
       command.add("--no-tls");

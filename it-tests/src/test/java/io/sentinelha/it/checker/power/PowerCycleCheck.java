@@ -45,7 +45,10 @@ public final class PowerCycleCheck extends SeededCheck<PowerSchedule> {
               new PowerRun(product, logs.resolve("product"), ours)::execute,
               new PowerRun(reference, logs.resolve("reference"), theirs)::execute);
       List<PowerOutcome> outcomes = ParallelTasks.run(sides, sides.size());
-      violations = PowerVerdict.violations(outcomes.get(0), outcomes.get(1));
+      violations =
+          PowerVerdict.violations(
+              outcomes.get(0),
+              schedule.isLossless() ? outcomes.get(1).withoutLosses() : outcomes.get(1));
       figures = figures(outcomes.get(0)) + " | redis-sentinel: " + figures(outcomes.get(1));
     } catch (IOException | ExecutionException e) {
       violations = List.of("aborted: " + e.getMessage());

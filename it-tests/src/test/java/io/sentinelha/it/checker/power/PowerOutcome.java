@@ -28,6 +28,15 @@ record PowerOutcome(List<LedgerState> checkpoints, Map<String, Long> shutdownMil
     return last.acknowledged().size() - last.kept().size();
   }
 
+  /** As a reference, it then excuses no loss. */
+  PowerOutcome withoutLosses() {
+    return new PowerOutcome(
+        checkpoints.stream()
+            .map(at -> new LedgerState(at.name, at.acknowledged, at.acknowledged, at.outage))
+            .toList(),
+        shutdownMillis);
+  }
+
   long longestShutdownMillis() {
     return shutdownMillis.values().stream().mapToLong(Long::longValue).max().orElse(0);
   }

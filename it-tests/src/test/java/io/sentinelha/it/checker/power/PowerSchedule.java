@@ -9,7 +9,12 @@ import java.util.Optional;
 
 /** What happens to the three machines in one run. Both sides get the same schedule. */
 record PowerSchedule(
-    long seed, ServerBinary server, boolean appendOnly, boolean tls, List<Round> rounds) {
+    long seed,
+    ServerBinary server,
+    boolean appendOnly,
+    boolean tls,
+    boolean isLossless,
+    List<Round> rounds) {
 
   /**
    * Names a machine by its role at the start of a round, because the two sides can elect different
@@ -87,8 +92,13 @@ record PowerSchedule(
   }
 
   String title() {
-    return "seed %d: %s, %s%s"
-        .formatted(seed, server, appendOnly ? "append-only file" : "snapshots", tls ? ", TLS" : "");
+    return "seed %d: %s, %s%s%s"
+        .formatted(
+            seed,
+            server,
+            appendOnly ? "append-only file" : "snapshots",
+            tls ? ", TLS" : "",
+            isLossless ? ", lossless" : "");
   }
 
   @Override

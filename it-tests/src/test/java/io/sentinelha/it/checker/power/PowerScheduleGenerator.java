@@ -35,7 +35,9 @@ final class PowerScheduleGenerator {
     boolean appendOnly = chance(40);
     boolean tls = chance(25);
     List<Round> rounds = chance(30) ? List.of(round(), round()) : List.of(round());
-    return new PowerSchedule(seed, server, appendOnly, tls, rounds);
+    // Drawn last, so that it leaves the other draws of a seed alone.
+    boolean isLossless = appendOnly && !chance(50);
+    return new PowerSchedule(seed, server, appendOnly, tls, isLossless, rounds);
   }
 
   private Round round() {

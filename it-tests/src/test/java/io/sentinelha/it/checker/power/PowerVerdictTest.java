@@ -80,4 +80,9 @@ final class PowerVerdictTest {
     assertThat(write.isIn(Map.of(value + ":a", value, value + ":b", value))).isTrue();
     assertThat(write.isIn(Map.of(value + ":a", value))).isFalse();
   }
+
+  @Test
+  void noLossOfTheReferenceExcusesALosslessGroup() {
+    assertThat(violations(outcome(keeps(OLD)), outcome(keeps(OLD)).withoutLosses())).hasSize(1);
+  }
 }
