@@ -8,6 +8,7 @@ import io.sentinelha.it.CheckedCommand;
 import io.sentinelha.it.Cli;
 import io.sentinelha.it.NamespaceNetwork;
 import io.sentinelha.it.Product;
+import io.sentinelha.it.Waits;
 import io.sentinelha.it.setup.Machine.Service;
 import io.sentinelha.testkit.SharesCores;
 import java.io.IOException;
@@ -193,6 +194,39 @@ final class InstallScriptTest {
     assertThat(groups.resolve("linked/third/sentinel.conf"))
         .content()
         .doesNotContain("standby-link");
+  }
+
+  @Test
+  void keysThatOnlyASnapshotHasAreRefusedForALosslessGroup() throws IOException {
+    init("kept --server redis --write-safety lossless --hosts master,replica,third --no-tls");
+    machine.startFreshRedis();
+    machine.run("redis-cli", "set", "key", "value");
+    assertRefused("kept/master", "config set appendonly yes");
+
+    machine.run("redis-cli", "config", "set", "appendonly", "yes");
+    Waits.until(
+        "the rewrite has ended",
+        () -> machine.run("redis-cli", "info").contains("aof_rewrite_in_progress:0"));
+
+    assertThat(install("kept/master")).contains("Installed.");
+  }
+
+  @Test
+  void aChangedLevelReachesOnlyThisGroupsSectionOfTheProxyAndOnlyOnce() throws IOException {
+    String proxy = "/etc/sentinel-ha/proxy.conf";
+    init("level --hosts master,replica,third --no-tls");
+    install("level/master");
+    machine.run("sh", "-c", "printf 'master other\\nwait-replicas 7\\n' >>" + proxy);
+    machine.forgetRequests();
+
+    init("level --write-safety lossless");
+
+    assertThat(install("level/master")).contains("Reloading");
+    assertThat(machine.run("cat", proxy))
+        .contains("mymaster\nwait-replicas 1", "other\nwait-replicas 7");
+    assertThat(configuration()).contains("mymaster lossless").doesNotContain("guarded");
+    assertThat(install("level/master")).doesNotContain("Reloading");
+    assertThat(Service.values()).noneMatch(machine::isRequested);
   }
 
   @Test
