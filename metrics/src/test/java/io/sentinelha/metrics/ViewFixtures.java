@@ -11,6 +11,7 @@ import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PeerView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.core.engine.WriteSafety;
 import io.sentinelha.core.status.Finding;
 import io.sentinelha.core.status.HealthReport;
 import io.sentinelha.quorum.Epoch;
@@ -52,6 +53,11 @@ final class ViewFixtures {
    * @param lost how many bytes that cost; empty if unknown
    */
   static PrimaryView master(String name, boolean down, OptionalLong lost) {
+    return master(name, down, lost, WriteSafety.NONE);
+  }
+
+  private static PrimaryView master(
+      String name, boolean down, OptionalLong lost, WriteSafety level) {
     return new PrimaryView(
         name,
         new Endpoint("127.0.0.1", 6379),
@@ -60,6 +66,7 @@ final class ViewFixtures {
         PrimarySettings.defaults(2)
             .withDownAfterMillis(5_000)
             .withFailoverTimeoutMillis(60_000)
+            .withWriteSafety(level)
             .withParallelSyncs(3),
         -1,
         down ? "wait_start" : "none",
@@ -161,7 +168,10 @@ final class ViewFixtures {
 
   /** "orders" is up, "carts" has been down for 5 s, and the supervisor has problems of its own. */
   static HealthReport health() {
-    SupervisorView view = of(master("orders", false), master("carts", true));
+    SupervisorView view =
+        of(
+            master("orders", false),
+            master("carts", true, OptionalLong.empty(), WriteSafety.LINEARIZABLE));
     Finding refused = Finding.warning("refused", "", "");
     List<Finding> own = List.of(refused, refused, Finding.advice("disk", "", ""));
     return new HealthReport(view, 10_000, "", own, HealthReport.of(view, 10_000).masters());
