@@ -18,7 +18,8 @@ final class CertificateLogout {
                     InternalCommand.checked(CertificateLogout::isAnonymous, "ACL", "WHOAMI"));
                 return true;
               }
-              return !reply.isError();
+              // Redis 6.2 refuses RESET on a connection that is not logged in.
+              return !reply.isError() || isAnonymous(reply);
             },
             "RESET"));
   }

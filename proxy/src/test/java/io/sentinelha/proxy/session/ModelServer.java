@@ -97,6 +97,9 @@ final class ModelServer {
       case "MULTI" -> inMulti = true;
       case "DISCARD" -> endTransaction();
       case "RESET" -> {
+        if (data.containsKey("RESET needs a login") && user.equals("default")) {
+          return "-NOAUTH Authentication required.\r\n";
+        }
         endTransaction();
         channels.clear();
         user = "default";

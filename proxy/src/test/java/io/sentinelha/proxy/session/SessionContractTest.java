@@ -54,6 +54,14 @@ final class SessionContractTest {
     }
 
     @Test
+    void serverThatRefusesResetBeforeALoginServes() {
+      proxy.data.clear();
+      proxy.data.put("RESET needs a login", 1);
+
+      assertThat(proxy.call("AUTH app secret")).isEqualTo("+OK\r\n");
+    }
+
+    @Test
     void serverWithoutResetServesIfItIgnoresTheCertificate() {
       proxy.data.clear();
       proxy.data.put("disabled RESET", 1);
