@@ -60,7 +60,11 @@ final class AcknowledgedWrites {
     assertThat(acknowledged).as("acknowledged writes").hasSize(before);
   }
 
-  private Optional<SimulatedDataServer> settledMaster() {
+  int count() {
+    return acknowledged.size();
+  }
+
+  Optional<SimulatedDataServer> settledMaster() {
     return world.servers().stream()
         .filter(master -> master.isMaster() && world.allAgreeOn(master))
         .filter(master -> world.servers().stream().allMatch(s -> s == master || follows(s, master)))

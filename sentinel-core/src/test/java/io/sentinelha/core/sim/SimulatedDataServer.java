@@ -11,6 +11,7 @@ import io.sentinelha.core.engine.KeyStats;
 import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.Role;
+import io.sentinelha.core.engine.model.NodeSnapshot;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -94,6 +95,15 @@ public final class SimulatedDataServer extends SimulatedHost {
 
   /** Until its next start. */
   boolean hasSkippedCommands;
+
+  /** It has {@code appendfsync always}. */
+  boolean syncsEveryWrite;
+
+  /** It is started with {@code --replicaof 127.0.0.1 0}. */
+  boolean startsWithoutRole;
+
+  /** How late it receives its master's stream, also the backlog after a partial sync. */
+  long streamDelayMillis;
 
   /** Whether this process has loaded keys, from a file or in a full sync. */
   private boolean hasLoaded;
@@ -285,7 +295,7 @@ public final class SimulatedDataServer extends SimulatedHost {
     restart(StartupData.DATA);
   }
 
-  /** Restarts in the role that it had when it died. */
+  /** Restarts in the role that it had when it died, unless it starts without one. */
   public void restart(StartupData wanted) {
     StartupData with =
         isFlushed && wanted == StartupData.DATA ? StartupData.OLD : wanted; // A flush is not saved.
@@ -293,6 +303,9 @@ public final class SimulatedDataServer extends SimulatedHost {
     isUnrelated &= with != StartupData.EMPTY;
     hasJustTakenAddress = false;
     start();
+    if (startsWithoutRole) {
+      follows = Optional.of(NodeSnapshot.NO_MASTER);
+    }
     world.journal.note(this, "has " + with);
     runId = world.newId();
     wasRestarted = true;

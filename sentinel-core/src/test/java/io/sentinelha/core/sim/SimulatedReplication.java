@@ -456,7 +456,9 @@ final class SimulatedReplication {
                   && source.data().continues(me.data(), Long.MAX_VALUE);
           if (valid) {
             adoptStreamOf(source.data());
-            me.data().catchUp(source.data(), upTo);
+            if (me.streamDelayMillis == 0) {
+              me.data().catchUp(source.data(), upTo);
+            }
             up(source);
           } else if (number == link) {
             down();
@@ -548,7 +550,7 @@ final class SimulatedReplication {
     world()
         .scheduler
         .in(
-            world().network.latency(),
+            world().network.latency() + replica.streamDelayMillis,
             () -> replica.receive(() -> its.arrived(number, source, upTo, view)));
   }
 

@@ -1,0 +1,172 @@
+package io.sentinelha.core.sim;
+
+import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.sim.SimulatedDataServer.StartupData;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+
+/**
+ * Draws faults for a lossless group of stock servers. They stay within its guarantee: a server
+ * loses data only while all others have recovered theirs.
+ */
+final class StockFaults {
+
+  private final SimulationRun world;
+  private final SplittableRandom random;
+  private final AcknowledgedWrites writes;
+
+  /** The servers that have crashed, and do not have every acknowledged write again yet. */
+  private final List<SimulatedDataServer> recovering = new ArrayList<>();
+
+  private boolean hasLostData;
+
+  StockFaults(SimulationRun world, AcknowledgedWrites writes) {
+    this.world = world;
+    this.random = world.newRandom();
+    this.writes = writes;
+  }
+
+  /** Begins one fault, which ends within 8 s. */
+  void next() {
+    recovering.removeIf(
+        s ->
+            s.isAlive()
+                && (s.isLinked() || s.replication().goodReplicas(1_000) > 0)
+                && writes.missingOn(s).isEmpty());
+    hasLostData &= !recovering.isEmpty();
+    switch (random.nextInt(12)) {
+      case 0, 1, 2 -> crash(server());
+      case 3 -> crashWithDisks();
+      case 4 -> cut(server(), world.servers());
+      case 5 -> cut(server(), world.supervisors());
+      case 6 -> cut(any(world.allHosts()), world.allHosts());
+      case 7 -> delayStream(any(world.servers()));
+      case 8 -> crashSupervisor(any(world.supervisors()));
+      case 9 -> freeze(any(world.allHosts()));
+      case 10 -> loseOnlyReplica();
+      default -> switchOver(any(world.supervisors()));
+    }
+  }
+
+  private void crash(SimulatedDataServer server) {
+    if (server.isAlive() && recovering.stream().allMatch(server::equals)) {
+      boolean mayBeOld = !server.syncsEveryWrite && random.nextBoolean();
+      StartupData with =
+          mayBeOld ? StartupData.OLD : any(List.of(StartupData.DATA, StartupData.EMPTY));
+      hasLostData |= with != StartupData.DATA;
+      restart(server, with);
+    }
+  }
+
+  /** With appendfsync always, any number of servers may restart with their disks. */
+  private void crashWithDisks() {
+    for (SimulatedDataServer server : world.servers()) {
+      if (server.syncsEveryWrite && !hasLostData && server.isAlive() && random.nextInt(4) > 0) {
+        restart(server, StartupData.DATA);
+      }
+    }
+  }
+
+  /**
+   * The only replica that confirms writes restarts, and the master vanishes before it has caught
+   * up.
+   */
+  private void loseOnlyReplica() {
+    SimulatedDataServer master = master();
+    SimulatedDataServer replica = any(world.servers());
+    world.servers().stream().filter(s -> s != replica).forEach(s -> cut(master, s, 8_000));
+    world.scheduler.in(
+        1_000,
+        () -> {
+          delayStream(replica);
+          crash(replica);
+        });
+    world.scheduler.in(
+        2_000 + random.nextInt(2_000),
+        () -> world.allHosts().forEach(host -> cut(master, host, 4_000)));
+  }
+
+  private void restart(SimulatedDataServer server, StartupData with) {
+    recovering.add(server);
+    stop(server);
+    world.scheduler.in(duration(), () -> server.restart(with));
+  }
+
+  private void crashSupervisor(SimulatedSupervisor supervisor) {
+    if (supervisor.isAlive()) {
+      stop(supervisor);
+      world.scheduler.in(duration(), supervisor::restart);
+    }
+  }
+
+  private void stop(SimulatedHost host) {
+    if (random.nextBoolean()) {
+      host.kill();
+    } else {
+      host.powerOff();
+    }
+  }
+
+  private void cut(SimulatedHost host, List<? extends SimulatedHost> others) {
+    long millis = duration();
+    others.stream()
+        .filter(other -> random.nextInt(4) > 0)
+        .forEach(other -> cut(host, other, millis));
+  }
+
+  private void cut(SimulatedHost one, SimulatedHost other, long millis) {
+    if (one != other) {
+      world.journal.note(one, "is cut from " + other + " for " + millis + " ms");
+      world.network.cut(one, other);
+      world.scheduler.in(millis, () -> world.network.restore(one, other));
+    }
+  }
+
+  private void delayStream(SimulatedDataServer server) {
+    world.journal.note(server, "lags");
+    server.streamDelayMillis = 100 + random.nextInt(5_000);
+    world.scheduler.in(5_000, () -> server.streamDelayMillis = 0);
+  }
+
+  private void freeze(SimulatedHost host) {
+    host.pause();
+    world.scheduler.in(duration(), host::resume);
+  }
+
+  private void switchOver(SimulatedSupervisor by) {
+    if (by.isRunning()) {
+      by.ask(
+          id -> new Event.Switchover(id, SimulationRun.MASTER, Optional.empty(), 5_000),
+          reply -> {});
+    }
+  }
+
+  /** Sometimes partitions a leader at one of its steps, which a random moment would rarely hit. */
+  void interrupt(SimulatedSentinel leader) {
+    if (random.nextInt(8) == 0) {
+      world.scheduler.in(random.nextInt(30), () -> cut(leader, world.allHosts()));
+    }
+  }
+
+  private long duration() {
+    return 1L + random.nextInt(random.nextInt(3) == 0 ? 200 : 7_000);
+  }
+
+  private SimulatedDataServer server() {
+    return random.nextBoolean() ? master() : any(world.servers());
+  }
+
+  private SimulatedDataServer master() {
+    return world.servers().stream()
+        .filter(SimulatedDataServer::isMaster)
+        .max(Comparator.comparingLong(SimulatedDataServer::promotedAt))
+        .orElse(world.data(1));
+  }
+
+  private <T> T any(List<T> all) {
+    return all.get(random.nextInt(all.size()));
+  }
+}

@@ -1,0 +1,134 @@
+package io.sentinelha.core.sim;
+
+import io.sentinelha.core.engine.Notice;
+import io.sentinelha.core.sim.run.RunOutcome;
+import io.sentinelha.core.sim.run.Simulation;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+
+/**
+ * One seed of {@code bin/sim --stock}: three Redis servers at write-safety lossless, which start
+ * without a role, go through {@link StockFaults}. Clients write to every server, and confirm with
+ * WAIT.
+ */
+public final class StockRun implements SimulationObserver {
+
+  public static final String KEPT = "no acknowledged write is lost";
+  public static final String RECOVERS = "the group recovers without an operator";
+
+  private static final long FAULT_MILLIS = 25_000;
+  private static final Set<String> LEADER_STEPS =
+      Set.of("+elected-leader", "+selected-slave", "+promoted-slave");
+
+  private final SimulationRun world;
+  private final SplittableRandom random;
+  private final AcknowledgedWrites writes;
+  private final StockFaults faults;
+  private long faultsUntil;
+
+  private StockRun(long seed, boolean writesLines) {
+    world = SimulationRun.of(seed, 3, 2, LosslessGroup.SETTINGS);
+    if (writesLines) {
+      world.journal.writeLines();
+    }
+    random = world.newRandom();
+    writes = new LosslessGroup(world).writes;
+    faults = new StockFaults(world, writes);
+    for (SimulatedDataServer server : world.servers()) {
+      server.isAlwaysRedis = true;
+      server.startsWithoutRole = true;
+      server.isAppendOnly = seed % 3 != 0;
+      server.syncsEveryWrite = seed % 3 == 1;
+    }
+    world.network.latencyUpTo(2 + random.nextInt(10));
+    world.setMaxDiskLatency(2 + random.nextInt(40));
+    world.configureReplication(
+        6_000, 1 + random.nextInt(2_000), random.nextInt(4) == 0 ? 10 : 1_000);
+  }
+
+  public static void main(String[] args) throws IOException, InterruptedException {
+    System.exit(
+        Simulation.run(
+            List.of(args),
+            StockRun::of,
+            seed -> new StockRun(seed, true).run(),
+            System.out,
+            System.err));
+  }
+
+  public static RunOutcome of(long seed) {
+    return new StockRun(seed, false).run();
+  }
+
+  @Override
+  public void announced(SimulatedSentinel who, Notice notice) {
+    if (world.scheduler.now() < faultsUntil && LEADER_STEPS.contains(notice.event())) {
+      faults.interrupt(who);
+    }
+  }
+
+  private RunOutcome run() {
+    Optional<InvariantViolation> violation = Optional.empty();
+    try {
+      runFaults();
+      check();
+    } catch (InvariantViolation e) {
+      violation = Optional.of(e);
+    }
+    return new RunOutcome(
+        world.seed,
+        world.journal.hash(),
+        world.scheduler.now(),
+        world.writes(),
+        writes.count(),
+        Map.of(),
+        world.servers().stream().mapToInt(server -> server.promotions).sum(),
+        0,
+        List.of(),
+        violation.map(InvariantViolation::rule),
+        violation.map(e -> String.valueOf(e.getMessage())).orElse(""),
+        world.journal.lines());
+  }
+
+  private void runFaults() {
+    world.observe(this);
+    keepWriting();
+    world.runUntil("all supervisors know the group", world::isDiscoveryComplete, 15_000);
+    world.run(2_000);
+    faultsUntil = world.scheduler.now() + FAULT_MILLIS;
+    while (world.scheduler.now() < faultsUntil) {
+      faults.next();
+      world.run(random.nextInt(4_000));
+    }
+    world.run(8_000);
+  }
+
+  private void keepWriting() {
+    world.servers().forEach(writes::write);
+    world.scheduler.in(1 + random.nextInt(150), this::keepWriting);
+  }
+
+  private void check() {
+    for (int second = 0; second < 120; second++) {
+      int before = writes.count();
+      world.run(1_000);
+      Optional<SimulatedDataServer> master = writes.settledMaster();
+      if (master.isPresent() && writes.count() > before) {
+        List<Integer> lost = writes.missingOn(master.get());
+        if (!lost.isEmpty()) {
+          throw new InvariantViolation(
+              world, KEPT, master.get() + " lacks " + lost.size() + " writes");
+        }
+        return;
+      }
+    }
+    throw new InvariantViolation(
+        world,
+        RECOVERS,
+        world.servers().stream().map(SimulatedDataServer::describe).toList().toString());
+  }
+}
