@@ -7,6 +7,7 @@ import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.core.engine.ZoneSettings;
 import io.sentinelha.core.engine.ZoneSettings.NodeZone;
+import io.sentinelha.core.engine.model.NodeSnapshot;
 import io.sentinelha.core.lifecycle.NodeAnswer;
 import io.sentinelha.core.lifecycle.NodeLifecycle;
 import io.sentinelha.core.lifecycle.NodeStart;
@@ -204,6 +205,8 @@ final class NodeCommands {
       case HEAD ->
           role(reply.array(5), "replica", master, master.settings().standbyLink().orElseThrow())
               .bulk("link");
+      case UNASSIGNED ->
+          role(reply.array(5), "replica", master, NodeSnapshot.NO_MASTER).bulk("unassigned");
       case STOPPED_MASTER ->
           role(reply.array(5), "master", master, master.address()).bulk("stopped");
       default -> role(reply.array(4), answer.kind().wireName(), master, master.address());

@@ -66,7 +66,8 @@ public sealed interface Event
         Event.LinkReported,
         Event.HelloRequested,
         Event.MonitorLineChanged,
-        Event.ConsentGiven {
+        Event.ConsentGiven,
+        Event.FsyncRead {
 
   /** The state is loaded and the listener is open. */
   record Started() implements Event {}
@@ -167,6 +168,10 @@ public sealed interface Event
 
   /** The answer to {@link LinkRequest.KillScript}. */
   record KillScriptAnswered(LinkId link, long attempt) implements Event, OfConnection {}
+
+  /** The answer to {@link LinkRequest.ReadFsync}; empty when it was an error. */
+  record FsyncRead(LinkId link, long attempt, Optional<Boolean> isAlways)
+      implements Event, OfConnection {}
 
   /** The answer to {@link LinkRequest.ReadGuard}; empty when it was an error. */
   record GuardRead(LinkId link, long attempt, Optional<Guard> guard)

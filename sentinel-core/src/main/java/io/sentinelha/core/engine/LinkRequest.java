@@ -33,7 +33,8 @@ public sealed interface LinkRequest
         LinkRequest.AddMember,
         LinkRequest.RemoveMember,
         LinkRequest.SendRemovals,
-        LinkRequest.TellRole {
+        LinkRequest.TellRole,
+        LinkRequest.ReadFsync {
 
   record Ping() implements LinkRequest {}
 
@@ -94,6 +95,9 @@ public sealed interface LinkRequest
 
   /** Read the node's min-replicas settings. */
   record ReadGuard() implements LinkRequest {}
+
+  /** Read the node's appendfsync. */
+  record ReadFsync() implements LinkRequest {}
 
   /** Set the node's min-replicas settings. */
   record SetGuard(Guard guard) implements LinkRequest {}

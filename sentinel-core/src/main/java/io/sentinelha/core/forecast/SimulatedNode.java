@@ -193,7 +193,9 @@ final class SimulatedNode implements SimulatedParty {
       return Optional.of(
           new Event.RoleChangeAnswered(send.link(), send.attempt(), Optional.empty()));
     }
-    if (request instanceof LinkRequest.ReadGuard || request instanceof LinkRequest.AddMember) {
+    if (request instanceof LinkRequest.ReadGuard
+        || request instanceof LinkRequest.ReadFsync
+        || request instanceof LinkRequest.AddMember) {
       return Optional.empty(); // No choice depends on the answer.
     }
     if (applyProtocolRequest(request)) {

@@ -15,6 +15,8 @@ public record NodeAnswer(Kind kind, String reason) {
   public enum Kind {
     MASTER,
     REPLICA,
+    /** The node starts as a replica of no server, and an elected leader gives it its role. */
+    UNASSIGNED,
     /** The node is a standby's head, and starts as a replica of the link. */
     HEAD,
     /** The node is the master of a stopped source, and must start with its writes stopped. */

@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.joining;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.core.info.NodeFacts;
 import io.sentinelha.core.lifecycle.NodeAnswer.Kind;
 import io.sentinelha.core.whatif.Confirmations;
 import java.util.List;
@@ -29,6 +30,9 @@ public record NodeStart(
   private static final long FAILOVER_MILLIS = 25_000;
 
   public NodeAnswer answer() {
+    if (startsWithoutRole()) {
+      return NodeAnswer.of(Kind.UNASSIGNED);
+    }
     if (master().isFailingOver()) {
       return NodeAnswer.CHANGING;
     }
@@ -37,6 +41,15 @@ public record NodeStart(
     }
     NodeAnswer answer = files.kind() == NodeFiles.Kind.NONE ? withoutFiles() : withFiles();
     return answer.kind() == Kind.MASTER ? resume() : answer;
+  }
+
+  /** A new node needs a role, because the supervisors discover replicas through the master. */
+  private boolean startsWithoutRole() {
+    return master().settings().isLossless()
+        && master().rememberedView().isEmpty()
+        && master().nodes().allMatch(n -> NodeFacts.of(n).lossless().report().isEmpty())
+        && !master().replicas().isEmpty()
+        && node.in(master()).isPresent();
   }
 
   /** Only a primary's master may take writes, even until the supervisors first reach it. */

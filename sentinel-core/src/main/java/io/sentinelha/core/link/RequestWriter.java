@@ -71,6 +71,8 @@ final class RequestWriter {
       send(List.of("SCRIPT", "KILL"), error -> new Event.KillScriptAnswered(link, attempt));
     } else if (request instanceof LinkRequest.ReadGuard) {
       readGuard();
+    } else if (request instanceof LinkRequest.ReadFsync) {
+      to.list(answer -> sink.accept(fsync(answer)), "CONFIG", "GET", "appendfsync");
     } else if (request instanceof LinkRequest.SetGuard set) {
       setGuard(set.guard());
       send(List.of("CONFIG", "REWRITE"), error -> new Event.GuardAnswered(link, attempt, error));
@@ -142,6 +144,10 @@ final class RequestWriter {
       return PingReply.LOCKED_OUT;
     }
     return text.startsWith("BUSY") ? PingReply.BUSY : PingReply.OTHER;
+  }
+
+  private Event fsync(Answer<List<Object>> answer) {
+    return new Event.FsyncRead(link, attempt, answer.value().map(pair -> pair.contains("always")));
   }
 
   private Event info(Answer<String> answer) {

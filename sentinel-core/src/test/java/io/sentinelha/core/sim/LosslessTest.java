@@ -257,14 +257,14 @@ final class LosslessTest {
     stock.world.runUntil(
         "all supervisors know the group", stock.world::isDiscoveryComplete, 15_000);
     stock.world.run(3_000);
-    away.powerOff();
+    stock.world.isolate(away);
     stock.server(1).powerOff();
     stock.world.run(20_000);
 
     assertThat(left.promotions).isZero();
     assertThat(stock.events()).contains("-failover-abort-unsafe");
 
-    away.restart();
+    stock.world.network.heal();
     stock.world.runUntil("a promotion", () -> away.isMaster() || left.isMaster(), 60_000);
   }
 }

@@ -31,6 +31,7 @@ public final class SimulatedConnection {
   private boolean opened;
   private boolean closed;
   private boolean closeDelivered;
+  private boolean isKilled;
 
   SimulatedConnection(
       SimulatedSentinel client, SimulatedHost server, LinkId link, ChannelKind kind, long attempt) {
@@ -86,7 +87,7 @@ public final class SimulatedConnection {
   }
 
   private void arrive(LinkRequest request) {
-    if (closed || server.isOff()) {
+    if (closed || isKilled || server.isOff()) {
       return;
     }
     if (!server.isAlive() || server.incarnation() != serverIncarnation) {
@@ -96,7 +97,7 @@ public final class SimulatedConnection {
     } else {
       server.receive(
           () -> {
-            if (!closed) {
+            if (!closed && !isKilled) {
               server.handle(this, request);
             }
           });
@@ -170,6 +171,11 @@ public final class SimulatedConnection {
       opened = false;
       sendReset();
     }
+  }
+
+  /** CLIENT KILL: the requests that are still on their way are not executed. */
+  void dropRequests() {
+    isKilled = true;
   }
 
   private void sendReset() {

@@ -492,6 +492,8 @@ public final class SimulatedDataServer extends SimulatedHost {
       changeRole(from, change);
     } else if (request instanceof LinkRequest.ReadGuard) {
       from.toClient(new Event.GuardRead(from.link(), attempt, Optional.of(guard)));
+    } else if (request instanceof LinkRequest.ReadFsync) {
+      from.toClient(new Event.FsyncRead(from.link(), attempt, Optional.of(syncsEveryWrite)));
     } else if (request instanceof LinkRequest.SetGuard set) {
       guard = set.guard();
       from.toClient(new Event.GuardAnswered(from.link(), attempt, Optional.empty()));
@@ -592,6 +594,9 @@ public final class SimulatedDataServer extends SimulatedHost {
     for (SimulatedConnection other : new ArrayList<>(inboundConnections)) {
       if (other != from) {
         other.reset();
+        if (isAlwaysRedis) {
+          other.dropRequests();
+        }
       }
     }
     killClients();

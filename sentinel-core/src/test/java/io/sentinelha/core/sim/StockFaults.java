@@ -127,7 +127,7 @@ final class StockFaults {
 
   private void delayStream(SimulatedDataServer server) {
     world.journal.note(server, "lags");
-    server.streamDelayMillis = 100 + random.nextInt(5_000);
+    server.streamDelayMillis = 100L + random.nextInt(5_000);
     world.scheduler.in(5_000, () -> server.streamDelayMillis = 0);
   }
 

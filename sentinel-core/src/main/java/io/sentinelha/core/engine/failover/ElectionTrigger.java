@@ -15,7 +15,7 @@ public record ElectionTrigger(EngineContext ctx, MonitoredMaster master) {
     boolean isHopeless =
         master.electionTimer.lacksReplica(ctx, master.settings().failoverTimeoutMillis())
             && !new SelectionStage(ctx, master).strategy().isPossible();
-    if (isHopeless && Fencing.changesViews(master)) {
+    if (isHopeless && Fencing.of(master) != Fencing.NONE) {
       master.electionTimer.blocked();
     } else if (!isHopeless && new Candidacy(ctx, master).isDue(0)) {
       new Candidacy(ctx, master).start(new FailoverReason.Automatic());

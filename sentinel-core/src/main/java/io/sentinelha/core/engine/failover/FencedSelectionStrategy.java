@@ -4,6 +4,8 @@ import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover.Selecting;
 import io.sentinelha.core.engine.model.MonitoredMaster;
+import io.sentinelha.core.engine.model.SelectionContext;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -12,40 +14,121 @@ import java.util.Optional;
  */
 final class FencedSelectionStrategy extends RedisSelectionStrategy {
 
+  private final RedisFences fences;
+  private final RedisSuccession succession;
+
   FencedSelectionStrategy(EngineContext ctx, MonitoredMaster master) {
     super(ctx, master);
+    fences = new RedisFences(ctx, master);
+    succession = new RedisSuccession(ctx, master);
+  }
+
+  /**
+   * Fences are worth an election of their own: they keep a replica from copying an emptied master.
+   */
+  @Override
+  public boolean isPossible() {
+    return succession.obstacle().isEmpty()
+        || succession.toFence().stream().anyMatch(fences::isUnfenced);
   }
 
   @Override
-  boolean isSafe(DataNode best) {
-    return RedisQuorum.risk(master, best, any -> true).isEmpty();
+  public void replace(Selecting stage) {
+    if (master.replicas().isEmpty() || (stage.forced() && !master.isDown())) {
+      replaceWithoutQuorum(stage);
+      return;
+    }
+    List<DataNode> servers = succession.toFence();
+    RedisQuorum quorum = fence(servers, stage);
+    Optional<DataNode> chosen = succession.choose(quorum);
+    // The failed master may hang, so it is awaited only if the replicas are no quorum.
+    if (awaits(
+        servers.stream().filter(n -> chosen.isEmpty() || n != master.node()).toList(), stage)) {
+      return;
+    }
+    SelectionContext selection = Assessor.assess(ctx, master).selection();
+    master.observer.replicasRanked(ReplicaSelection.verdicts(selection.replicas(), selection));
+    if (chosen.isPresent()) {
+      new ReplicaPromotion(ctx, master).begin(stage, chosen.get());
+    } else if (stage.forced()) {
+      succession
+          .chooseByForce(quorum)
+          .ifPresentOrElse(
+              best -> {
+                warnUnsafe(best, quorum);
+                new ReplicaPromotion(ctx, master).begin(stage, best);
+              },
+              () -> super.replace(stage));
+    } else {
+      new FailoverAbort(ctx, master).abortAsUnsafe(quorum.obstacle(ctx));
+    }
   }
 
+  private void replaceWithoutQuorum(Selecting stage) {
+    if (stage.forced() || !master.node().isFenced()) {
+      super.replace(stage);
+    } else {
+      new FailoverAbort(ctx, master)
+          .abortAsUnsafe(
+              "the master has no role, and no replica is known with which to compare its data");
+    }
+  }
+
+  /** An operator replaces the master. Only a coordinated failover is given up for lack of proof. */
   @Override
   boolean prepare(Selecting stage, DataNode best) {
-    Optional<String> risk = RedisQuorum.risk(master, best, any -> true);
-    if (stage.forced()) {
-      if (risk.isPresent()) {
-        new ReplicaPromotion(ctx, master)
-            .warnUnsafe(best, RedisQuorum.answering(master).size(), RedisQuorum.needed(master));
-      }
-      return true;
+    if (stage.reason().mustCatchUp()) {
+      switchTo(stage, best);
+      return false;
     }
-    if (risk.isEmpty()) {
-      if (new RedisFences(ctx, master).await(stage)) {
-        return false;
-      }
-      risk =
-          RedisQuorum.risk(
-              master, best, replica -> new RedisFences(ctx, master).hasStopped(replica, stage));
+    List<DataNode> servers = toFenceFor(best);
+    RedisQuorum quorum = fence(servers, stage);
+    if (awaits(servers, stage)) {
+      return false;
     }
-    risk.ifPresent(why -> new FailoverAbort(ctx, master).abortAsUnsafe(why));
-    return risk.isEmpty();
+    if (!quorum.allows(best)) {
+      warnUnsafe(best, quorum);
+    }
+    return true;
   }
 
+  /** The master's pause is no fence, because it expires. */
   @Override
-  public void keep(Selecting stage) {
-    super.keep(stage);
-    new RedisFences(ctx, master).lift();
+  public void switchTo(Selecting stage, DataNode target) {
+    List<DataNode> servers = toFenceFor(target);
+    RedisQuorum quorum = fence(servers, stage);
+    if (quorum.allows(target)) {
+      super.switchTo(stage, target);
+    } else if (!awaits(servers, stage)) {
+      new FailoverAbort(ctx, master)
+          .abortAsUnsafe("the replica could not be shown to have every acknowledged write");
+    }
+  }
+
+  /**
+   * A fence disconnects a working master's clients before they can find the next one, so it comes
+   * last.
+   */
+  private List<DataNode> toFenceFor(DataNode target) {
+    List<DataNode> all = fences.answering();
+    List<DataNode> replicas = all.stream().filter(n -> n != master.node()).toList();
+    return new RedisQuorum(master, replicas).allows(target) ? replicas : all;
+  }
+
+  /** Returns the quorum of those that have confirmed their fences so far. */
+  private RedisQuorum fence(List<DataNode> servers, Selecting stage) {
+    servers.forEach(node -> fences.fence(node, stage));
+    return new RedisQuorum(
+        master, servers.stream().filter(node -> fences.hasStopped(node, stage)).toList());
+  }
+
+  private boolean awaits(List<DataNode> servers, Selecting stage) {
+    return !servers.stream().allMatch(node -> fences.hasStopped(node, stage))
+        && !ctx.isDue(stage.since() + new Candidacy(ctx, master).leaderTimeout() / 2);
+  }
+
+  private void warnUnsafe(DataNode chosen, RedisQuorum quorum) {
+    new ReplicaPromotion(ctx, master)
+        .warnUnsafe(chosen, quorum.witnesses().size(), RedisQuorum.needed(master));
   }
 }

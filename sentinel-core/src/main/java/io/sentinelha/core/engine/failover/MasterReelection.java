@@ -28,6 +28,11 @@ public record MasterReelection(EngineContext ctx, MonitoredMaster master) {
     master.configEpoch = stage.epoch();
     master.scheduleSave();
     master.scheduleHellos();
+    if (Fencing.of(master) == Fencing.REDIS) {
+      master.node().beingPromoted(false);
+      master.reelected();
+      new ConfigCommit(ctx, master).begin();
+    }
     master.events.publish(EventName.MASTER_AFFIRMED);
     master.advance(stage.abort());
     master.observer.kept();

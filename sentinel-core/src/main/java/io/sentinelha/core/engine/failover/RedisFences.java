@@ -5,96 +5,90 @@ import io.sentinelha.core.engine.Guard;
 import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.context.EngineContext;
+import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover.Selecting;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.NodeSnapshot;
-import io.sentinelha.core.engine.model.NodeSnapshots;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
- * Stops the Redis or Valkey replicas of a lossless group from acknowledging the old master before
- * one of them is chosen. Otherwise WAIT could still succeed there for a write that the chosen one
- * lacks.
+ * Stops the Redis or Valkey servers of a lossless group from confirming the old master's writes
+ * before one of them is chosen. Otherwise WAIT could still succeed there for a write that the
+ * chosen one lacks.
  *
- * <p>These servers have no command for that, so a replica is given a master that cannot exist. It
- * keeps its data, replication ID and offset, and every supervisor can see the fence in its INFO.
+ * <p>These servers have no command for that, so each is given a master that cannot exist. It keeps
+ * its data, replication ID and offset, and every supervisor can see the fence in its INFO.
  */
-public record RedisFences(EngineContext ctx, MonitoredMaster master) {
+record RedisFences(EngineContext ctx, MonitoredMaster master) {
 
-  /** A working leader has reconfigured a fenced replica by then. */
-  private static final long LEFT_BEHIND_MILLIS = 1_000;
-
-  /** Whether the node is fenced, so that only an elected leader may give it a master. */
-  public boolean holds(DataNode node) {
-    return Fencing.of(master) == Fencing.REDIS && NodeSnapshots.of(master, node).isFenced();
+  /** The servers that could be fenced now, the master first. */
+  List<DataNode> answering() {
+    return master.nodes().stream()
+        .filter(
+            n ->
+                n.link.isOpen()
+                    && n.info().receivedAt() != EngineTime.NEVER
+                    && !n.info().isLoading())
+        .filter(
+            n ->
+                n == master.node()
+                    ? master.answers() && !new DemotedMaster(ctx, master).replicatesFromOutside()
+                    : !n.isDown() && !master.topology.isUnrelated(n))
+        .toList();
   }
 
-  /** Whether the replica has reported, since the election, that it acknowledges nothing. */
-  boolean hasStopped(DataNode replica, Selecting selecting) {
-    return replica.info().receivedAt() >= selecting.since() && !mayAcknowledge(replica);
-  }
-
-  private boolean mayAcknowledge(DataNode replica) {
-    // REPLICAOF would end a bundled replica's refusal, which protects its data.
-    boolean refusesMaster =
-        replica.info().masterLostWrites() || replica.info().refusesEmptyMaster();
-    return replica.role.reported == Role.REPLICA && !holds(replica) && !refusesMaster;
-  }
-
-  /** Fences the replicas that answer, and returns whether one of them is still awaited. */
-  boolean await(Selecting selecting) {
-    List<DataNode> awaited =
-        RedisQuorum.answering(master).stream().filter(r -> !hasStopped(r, selecting)).toList();
-    for (DataNode replica : awaited) {
-      if (mayAcknowledge(replica)
-          && replica.task.requestedAt < selecting.since()
-          && replica.link.canSend(1)) {
-        fence(replica);
-      }
+  /** Whether the server has reported, since the election, that it confirms nothing. */
+  boolean hasStopped(DataNode node, Selecting stage) {
+    if (!needsFence(node)) {
+      return node.info().receivedAt() >= stage.since();
     }
-    return !awaited.isEmpty()
-        && !ctx.isDue(selecting.since() + new Candidacy(ctx, master).leaderTimeout() / 2);
+    return node.isFenced()
+        && node.task.requestedAt >= stage.since()
+        && node.task.answeredAt >= node.task.requestedAt
+        && node.info().receivedAt() >= node.task.answeredAt;
   }
 
-  private void fence(DataNode replica) {
-    replica.task.requestedAt = ctx.now;
-    replica.task.replicaOfTarget =
-        Optional.empty(); // A refusal must not repeat an earlier REPLICAOF.
-    replica.send(new LinkRequest.ChangeRole(Optional.of(NodeSnapshot.NO_MASTER), Guard.OFF, true));
-    replica.requestInfo();
-    master.events.publish(EventName.SLAVE_DETACHED, replica);
+  boolean isUnfenced(DataNode node) {
+    return needsFence(node) && !node.isFenced();
   }
 
   /**
-   * Re-elects a running master whose replica was left fenced. The leader that fenced it may have
-   * saved a promotion, which must be superseded before this master confirms writes again.
+   * Any other node in the master role lost its quorum of replicas in an earlier failover, or never
+   * had one.
    */
-  public void run() {
-    if (Fencing.of(master) != Fencing.REDIS || !master.isIdle() || master.isDown()) {
+  private boolean needsFence(DataNode node) {
+    // REPLICAOF would end a bundled replica's refusal, which protects its data.
+    boolean refusesMaster = node.info().masterLostWrites() || node.info().refusesEmptyMaster();
+    return node == master.node() || (node.role.reported == Role.REPLICA && !refusesMaster);
+  }
+
+  /**
+   * Fences a server once in each attempt. That is useful even if it has no role: the command closes
+   * the connections on which an earlier leader's REPLICAOF could still arrive.
+   */
+  void fence(DataNode node, Selecting stage) {
+    if (!needsFence(node) || node.task.requestedAt >= stage.since() || !node.link.canSend(1)) {
       return;
     }
-    if (RedisQuorum.answering(master).stream().noneMatch(this::isLeftBehind)) {
-      master.electionTimer.cancel();
-    } else if (master.node().role.reported == Role.PRIMARY && new Candidacy(ctx, master).isDue(0)) {
-      new MasterReelection(ctx, master).start();
+    node.task.requestedAt = ctx.now;
+    node.task.replicaOfTarget = Optional.empty(); // A refusal must not repeat an earlier REPLICAOF.
+    if (node == master.node()) {
+      node.send(new LinkRequest.ReadFsync());
     }
-  }
-
-  private boolean isLeftBehind(DataNode replica) {
-    long since = Math.max(replica.role.followsSince, Math.max(master.movedAt, master.votedAt));
-    return holds(replica) && replica.info().receivedAt() > since + LEFT_BEHIND_MILLIS;
-  }
-
-  /** Returns the fenced replicas to a master that has just been re-elected. */
-  void lift() {
-    for (DataNode replica : master.replicas()) {
-      if (holds(replica)
-          && replica.link.canSend(1)
-          && new RoleCommands(ctx, master).replicaOf(replica, master.node())) {
-        master.events.publish(EventName.FIX_SLAVE_CONFIG, replica);
-      }
+    boolean abortsFailover = new RoleCommands(ctx, master).abortsFailover(node);
+    node.send(
+        new LinkRequest.ChangeRole(
+            Optional.of(NodeSnapshot.NO_MASTER),
+            Guard.OFF,
+            true,
+            OptionalLong.empty(),
+            abortsFailover));
+    node.requestInfo();
+    if (!node.isFenced()) {
+      master.events.publish(EventName.SLAVE_DETACHED, node);
     }
   }
 }

@@ -1,85 +1,100 @@
 package io.sentinelha.core.engine.failover;
 
-import io.sentinelha.core.engine.History;
-import io.sentinelha.core.engine.Role;
+import io.sentinelha.core.engine.context.EngineContext;
+import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
- * The quorum rule of a lossless group of Redis or Valkey servers. A write that WAIT confirmed is on
- * k replicas, so a replica has it if it has everything that all but k-1 of the replicas have.
+ * The quorum rule of a lossless group of Redis or Valkey servers: rule 3 of the failover protocol,
+ * with fences for promises. A write that WAIT confirmed is on k+1 of the n servers, so a server has
+ * it if it has everything that n−k witnesses have. Once all n answer, waiting cannot bring back
+ * more data.
+ *
+ * @param stopped the servers that confirm no more writes, so that their offsets are final
  */
-final class RedisQuorum {
-
-  private RedisQuorum() {}
-
-  static List<DataNode> answering(MonitoredMaster master) {
-    return master.replicas().stream().filter(r -> !r.isDown() && r.link.isOpen()).toList();
-  }
+record RedisQuorum(MonitoredMaster master, List<DataNode> stopped) {
 
   static int needed(MonitoredMaster master) {
-    return master.replicas().size() - master.settings().enforcedGuard().syncReplicas() + 1;
+    return Math.max(1, master.nodes().size() - master.settings().enforcedGuard().syncReplicas());
   }
 
-  /**
-   * Why promoting this replica may lose confirmed writes; empty if it cannot.
-   *
-   * @param hasStopped whether a replica's offset is final
-   */
-  static Optional<String> risk(
-      MonitoredMaster master, DataNode best, Predicate<DataNode> hasStopped) {
-
-    List<DataNode> up = answering(master);
-    List<DataNode> stopped = up.stream().filter(hasStopped).toList();
-    // When every server answers, waiting cannot bring back more data.
-    boolean allAnswer =
-        up.size() == master.replicas().size() && ServerViews.isReachable(master.node());
-    List<DataNode> witnesses =
-        stopped.stream().filter(r -> allAnswer || isComparable(r, best)).toList();
-    String comparable = "have a replication ID that shows what they acknowledged";
-    Optional<String> ahead =
-        up.stream()
-            .filter(r -> isAhead(r, best))
-            .map(r -> r.address + " cannot be promoted, and has writes that the others lack")
-            .findFirst();
-    return tooFew(master, up, "answer")
-        .or(() -> tooFew(master, stopped, "have stopped replicating"))
-        .or(() -> tooFew(master, witnesses, comparable))
-        .or(() -> ahead);
-  }
-
-  private static Optional<String> tooFew(
-      MonitoredMaster master, List<DataNode> counted, String what) {
-    return counted.size() >= needed(master)
-        ? Optional.empty()
-        : Optional.of(
-            "acknowledged writes may be missing: %s replicas %s, %s are needed"
-                .formatted(counted.size(), what, needed(master)));
-  }
-
-  /**
-   * A replica that restarts from an AOF has a new ID. A node in the master role acknowledges
-   * nothing.
-   */
-  private static boolean isComparable(DataNode other, DataNode best) {
-    return other == best
-        || other.role.reported == Role.PRIMARY
-        || best.info()
-            .history()
-            .filter(own -> hasId(other, own.id()) || hasId(other, own.previousId()))
+  /** Whether this server has every confirmed write that still exists. */
+  boolean allows(DataNode candidate) {
+    if (!stopped.contains(candidate) || master.replicas().isEmpty()) {
+      return false;
+    }
+    RedisRanks ranks = new RedisRanks(master);
+    List<DataNode> witnesses = witnesses();
+    List<DataNode> covered =
+        witnesses.stream().filter(other -> ranks.covers(candidate, other)).toList();
+    // Every write is on the master, so as a witness it needs no second one.
+    if (covered.size() >= needed(master) || covered.contains(master.node())) {
+      return true;
+    }
+    return hasAllServers()
+        && witnesses.size() < needed(master)
+        && new RedisRecovery(master)
+            .source(stopped)
+            .filter(source -> RedisRanks.hasAllOf(candidate, source))
+            .filter(source -> !isContested(source))
             .isPresent();
   }
 
-  private static boolean isAhead(DataNode other, DataNode best) {
-    return best.role.reported == Role.REPLICA // A master's own replica only seems to be ahead.
-        && best.info().history().filter(own -> hasId(other, own.id())).isPresent()
-        && other.info().offset() > best.info().offset();
+  /** Whether the master may go on from its file, if no witness can be promoted. */
+  boolean allowsMastersFile() {
+    return hasAllServers()
+        && !master.replicas().isEmpty()
+        && new RedisRecovery(master).hasCompleteFile(master.node());
   }
 
-  private static boolean hasId(DataNode node, String id) {
-    return node.info().history().map(History::id).equals(Optional.of(id));
+  /**
+   * A former master's greater offset may consist of unconfirmed writes, while a replica has later
+   * ones.
+   */
+  private boolean isContested(DataNode source) {
+    return source.data().history().isPresent()
+        && source != master.node()
+        && stopped.stream()
+            .filter(
+                n -> n.info().linkedUntil() != EngineTime.NEVER && n.data().history().isPresent())
+            .anyMatch(n -> !new RedisRanks(master).covers(source, n));
+  }
+
+  private boolean hasAllServers() {
+    return stopped.size() == master.nodes().size();
+  }
+
+  List<DataNode> witnesses() {
+    return stopped.stream().filter(new RedisWitnesses(master)::isWitness).toList();
+  }
+
+  /** Why no server is promoted. */
+  String obstacle(EngineContext ctx) {
+    List<DataNode> complete = stopped.stream().filter(this::allows).toList();
+    if (!complete.isEmpty()) {
+      return "only "
+          + listed(ctx, complete)
+          + " is known to have every acknowledged write, and may not be promoted";
+    }
+    if (hasAllServers()) {
+      return "the replication IDs do not show which server has every acknowledged write";
+    }
+    List<DataNode> missing = master.nodes().stream().filter(n -> !stopped.contains(n)).toList();
+    List<DataNode> restarted = stopped.stream().filter(n -> !witnesses().contains(n)).toList();
+    return "the group waits for "
+        + listed(ctx, missing)
+        + ", which may hold acknowledged writes that the others lack"
+        + (restarted.isEmpty()
+            ? ""
+            : " (not seen to catch up since starting: " + listed(ctx, restarted) + ")");
+  }
+
+  private static String listed(EngineContext ctx, List<DataNode> nodes) {
+    return nodes.stream()
+        .map(n -> ctx.announced(n.address).toString())
+        .collect(Collectors.joining(" and "));
   }
 }

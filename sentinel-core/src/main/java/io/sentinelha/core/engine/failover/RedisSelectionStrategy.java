@@ -28,12 +28,7 @@ class RedisSelectionStrategy implements SelectionStrategy {
   @Override
   public boolean isPossible() {
     return new DemotedMaster(ctx, master).canBeRestored()
-        || Assessor.assess(ctx, master).best().filter(this::isSafe).isPresent();
-  }
-
-  /** Whether promoting this replica would keep the guarantee of the group's write-safety. */
-  boolean isSafe(DataNode best) {
-    return true;
+        || Assessor.assess(ctx, master).best().isPresent();
   }
 
   /** Whether to promote the best replica now. If not, the attempt waits or has been aborted. */

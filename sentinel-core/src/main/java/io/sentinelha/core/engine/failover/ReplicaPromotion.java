@@ -84,7 +84,9 @@ public record ReplicaPromotion(EngineContext ctx, MonitoredMaster master) {
 
   void sendWhenConnected(SendingPromotion sending) {
     DataNode chosen = sending.chosen();
-    if (chosen.link.canSend(1)) {
+    if (Fencing.of(master) == Fencing.REDIS && !chosen.link.isOpen()) {
+      giveUp("the connection to the chosen replica broke, so it may have restarted");
+    } else if (chosen.link.canSend(1)) {
       new RoleCommands(ctx, master).promote(chosen, false);
       master.events.publish(EventName.STATE_WAIT_PROMOTION, chosen);
       master.advance(sending.toAwaitingPromotion(ctx.now));
@@ -221,6 +223,7 @@ public record ReplicaPromotion(EngineContext ctx, MonitoredMaster master) {
     master.configEpoch = awaiting.epoch();
     long version = master.scheduleSave();
     master.advance(awaiting.toReconfiguring(version, ctx.now));
+    new ConfigCommit(ctx, master).begin();
     master.events.publish(EventName.PROMOTED_SLAVE, promoted);
     master
         .events

@@ -26,8 +26,7 @@ public record ReplicaReconfiguration(EngineContext ctx, MonitoredMaster master) 
     }
     boolean timedOut = ctx.isDue(stage.since() + master.settings().failoverTimeoutMillis() + 1);
     boolean isManaged = Fencing.isManaged(master);
-    if (isManaged
-        && (stage.promoted().isDown() || ServerViews.ledBy(master, stage.promoted()).isEmpty())) {
+    if (needsAnotherElection(stage)) {
       master.observer.saved();
       master.events.publish(EventName.FAILOVER_END);
       finish(stage); // The next view change needs this supervisor's vote.
@@ -42,7 +41,9 @@ public record ReplicaReconfiguration(EngineContext ctx, MonitoredMaster master) 
       return;
     }
     if (!stage.formerDemoted()) {
-      if (awaitsPeers(stage) || (!timedOut && !isManaged && mayHaveUndone(stage))) {
+      if (awaitsPeers(stage)
+          || awaitsCommit()
+          || (!timedOut && !isManaged && mayHaveUndone(stage))) {
         return;
       }
       master.observer.saved();
@@ -62,12 +63,29 @@ public record ReplicaReconfiguration(EngineContext ctx, MonitoredMaster master) 
       master.events.publish(EventName.FAILOVER_END_FOR_TIMEOUT);
     } else {
       reconfigureMore(stage);
+      new ConfigCommit(ctx, master).end();
       if (!isComplete(stage)) {
         return;
       }
     }
     master.events.publish(EventName.FAILOVER_END);
     finish(stage);
+  }
+
+  private boolean needsAnotherElection(Reconfiguring stage) {
+    DataNode promoted = stage.promoted();
+    if (Fencing.of(master) != Fencing.REDIS) {
+      return Fencing.isManaged(master)
+          && (promoted.isDown() || ServerViews.ledBy(master, promoted).isEmpty());
+    }
+    return promoted.isDown()
+        || !promoted.countsAsMaster()
+        || (!new ConfigCommit(ctx, master).isPending()
+            && (!stage.formerDemoted() || new RedisAttachment(ctx, master).isAnyLeftBehind()));
+  }
+
+  private boolean awaitsCommit() {
+    return Fencing.of(master) == Fencing.REDIS && !new ConfigCommit(ctx, master).isAccepted();
   }
 
   /**
@@ -156,7 +174,10 @@ public record ReplicaReconfiguration(EngineContext ctx, MonitoredMaster master) 
     for (DataNode replica : master.replicas()) {
       boolean open =
           isToFollow(replica, stage) && replica.task.reconfiguration == Reconfiguration.NONE;
-      if (underWay < master.settings().parallelSyncs() && open && replica.link.canSend(1)) {
+      if (underWay < master.settings().parallelSyncs()
+          && open
+          && replica.link.canSend(1)
+          && !awaitsCommit()) {
         new RoleCommands(ctx, master).replicaOf(replica, stage.promoted());
         replica.task.reconfiguration = Reconfiguration.SENT;
         replica.task.reconfigurationSentAt = ctx.now;
@@ -173,7 +194,7 @@ public record ReplicaReconfiguration(EngineContext ctx, MonitoredMaster master) 
           isToFollow(replica, stage)
               && (replica.task.reconfiguration == Reconfiguration.NONE
                   || replica.task.reconfiguration == Reconfiguration.IN_PROGRESS);
-      if (isPending && replica.link.canSend(1)) {
+      if (isPending && replica.link.canSend(1) && !awaitsCommit()) {
         new RoleCommands(ctx, master).replicaOf(replica, stage.promoted());
         master.events.publish(EventName.SLAVE_RECONF_SENT_BE, replica);
         master.observer.noteNode(What.REPLICA_TOLD, replica);
@@ -233,10 +254,7 @@ public record ReplicaReconfiguration(EngineContext ctx, MonitoredMaster master) 
     boolean isInTime =
         master.votes.epoch().equals(stage.epoch())
             && ctx.now <= master.votedAt + new WritePause(ctx, master).millis() / 2;
-    // At lossless any leader waits: the new master must not confirm writes that a majority could
-    // undo.
-    if (Fencing.of(master) != Fencing.REDIS
-        && (master.failover().planned().isEmpty() || isInTime)) {
+    if (master.failover().planned().isEmpty() || isInTime) {
       return false;
     }
     return !master.hasMajority(o -> !o.peer.isSentinelHa || o.configEpoch.equals(stage.epoch()));

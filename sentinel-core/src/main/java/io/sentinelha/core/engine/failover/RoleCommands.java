@@ -63,9 +63,14 @@ public record RoleCommands(EngineContext ctx, MonitoredMaster master) {
     return node.data().keys().isEmpty() && target.data().wasEmptied();
   }
 
-  /** Sends REPLICAOF unless the node is left alone, and returns whether it did. */
+  /**
+   * Sends REPLICAOF unless the node is left alone or a {@link ConfigCommit} is missing, and returns
+   * whether it did.
+   */
   boolean replicaOf(DataNode node, DataNode target) {
-    boolean isSent = send(node, target, false);
+    boolean mayAttach =
+        Fencing.of(master) != Fencing.REDIS || new ConfigCommit(ctx, master).isAccepted();
+    boolean isSent = mayAttach && send(node, target, false);
     node.task.replicaOfTarget = isSent ? Optional.of(target.address) : Optional.empty();
     return isSent;
   }

@@ -17,7 +17,8 @@ import java.util.Optional;
 /**
  * Between failovers, brings the nodes of a stock group in line with the configuration: one is the
  * master, and the others replicate from it. It acts on a node only when its INFO has just arrived.
- * {@link LosslessMaintenance} does this for a lossless group of bundled servers.
+ * {@link LosslessMaintenance} does this for a lossless group of bundled servers, and {@link
+ * RedisAttachment} sends the commands in one of stock servers.
  */
 public record RoleReconciler(EngineContext ctx, MonitoredMaster master) {
 
@@ -74,10 +75,7 @@ public record RoleReconciler(EngineContext ctx, MonitoredMaster master) {
     if (!isMaster || isOutside) {
       resume(node);
     }
-    if (!isMaster
-        && (node.info().replicatesFrom().isEmpty()
-            || node.followsMaster()
-            || new RedisFences(ctx, master).holds(node))) {
+    if (!isMaster && (node.info().replicatesFrom().isEmpty() || node.followsMaster())) {
       node.roleRetry.reset();
     } else if (master.isIdle() && !isOutside) {
       if (!isMaster) {
@@ -132,19 +130,25 @@ public record RoleReconciler(EngineContext ctx, MonitoredMaster master) {
 
   private void correct(DataNode node, boolean isDue, EventName event) {
     if (isDue
+        && Fencing.of(master) != Fencing.REDIS
         && looksSane()
         && isMyTurn(node)
         && node.link.canSend(1)
         && new RoleCommands(ctx, master).replicaOf(node, master.node())) {
       node.roleRetry.sent(ctx.now);
-      master.events.publish(event, node);
-      if (node.data().hasKeys()
-          && !node.info().isReplica()
-          && !node.data().sharesIdWith(master.node().data())) {
-        // It may be another application's server, which INFO cannot tell from a restarted replica.
-        master.events.publish(
-            EventName.SLAVE_DATA_DISCARDED, node, " keys " + node.data().keys().orElse(0));
-      }
+      announce(node, event);
+    }
+  }
+
+  /** Publishes that a node was made a replica. */
+  void announce(DataNode node, EventName event) {
+    master.events.publish(event, node);
+    if (node.data().hasKeys()
+        && !node.info().isReplica()
+        && !node.data().sharesIdWith(master.node().data())) {
+      // It may be another application's server, which INFO cannot tell from a restarted replica.
+      master.events.publish(
+          EventName.SLAVE_DATA_DISCARDED, node, " keys " + node.data().keys().orElse(0));
     }
   }
 

@@ -61,7 +61,7 @@ public record VoteHandler(EngineContext ctx, MasterRegistry registry) {
     if (!query.ordered() && new FailoverInhibitors(ctx, master).restraint().isPresent()) {
       return false;
     }
-    if (master.failover() instanceof Failover.Reconfiguring && Fencing.changesViews(master)) {
+    if (master.failover() instanceof Failover.Reconfiguring && Fencing.of(master) != Fencing.NONE) {
       return false; // The candidate asks about the former master, so it would only cause an outage.
     }
     return ctx.electorate
@@ -121,6 +121,10 @@ public record VoteHandler(EngineContext ctx, MasterRegistry registry) {
 
   /** Processes a peer's answer to this supervisor's query. */
   public void answered(MonitoredMaster master, PeerState peerState, Event.IsDownAnswered answer) {
+    if (peerState.lastVoteReported(answer.leaderEpoch())) {
+      master.scheduleEvaluation();
+      return;
+    }
     PeerSupervisor peer = peerState.peer;
     boolean isAboutPresent = peerState.answered(ctx.now, answer.down());
     boolean named = !answer.leader().equals(NO_VOTE);

@@ -83,7 +83,10 @@ record NodeEvents(
       node.guardPoll.inFlight = false;
       e.guard().ifPresent(guard -> new GuardEnforcer(ctx, master).read(node, guard));
       master.scheduleEvaluation();
+    } else if (event instanceof Event.FsyncRead e) {
+      e.isAlways().ifPresent(isAlways -> node.witness.syncsEveryWrite = isAlways);
     } else if (event instanceof Event.RoleChangeAnswered e) {
+      node.task.answeredAt = ctx.now;
       e.error().ifPresent(why -> new ReplicaPromotion(ctx, master).refused(node, why));
     } else if (event instanceof Event.WritesPaused e) {
       node.pause.answered(e.error(), ctx.now);

@@ -13,7 +13,7 @@ import io.sentinelha.core.engine.failover.IsolatedMaster;
 import io.sentinelha.core.engine.failover.LeaderElection;
 import io.sentinelha.core.engine.failover.LosslessMaintenance;
 import io.sentinelha.core.engine.failover.ProxyCoordinator;
-import io.sentinelha.core.engine.failover.RedisFences;
+import io.sentinelha.core.engine.failover.RedisAttachment;
 import io.sentinelha.core.engine.failover.RemovalHandler;
 import io.sentinelha.core.engine.failover.RemovalTracker;
 import io.sentinelha.core.engine.failover.ReplicatedWrites;
@@ -62,7 +62,7 @@ record RuleRunner(EngineContext ctx, MasterRegistry registry) {
 
       new WritePause(ctx, master).run();
       new LosslessMaintenance(ctx, master).run();
-      new RedisFences(ctx, master).run();
+      new RedisAttachment(ctx, master).run();
       new Failback(ctx, master).run();
       new ModeChange(ctx, master).run();
       new ElectionTrigger(ctx, master).run();

@@ -15,6 +15,7 @@ import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.failover.Assessor;
 import io.sentinelha.core.engine.failover.FailoverInhibitors;
 import io.sentinelha.core.engine.failover.ProxyCoordinator;
+import io.sentinelha.core.engine.failover.RedisSuccession;
 import io.sentinelha.core.engine.failover.ReplicaSelection;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover;
@@ -64,9 +65,14 @@ record SupervisorViewBuilder(EngineContext ctx, MasterRegistry registry) {
     SelectionContext selection =
         Assessor.selection(ctx, master).on(SelectionContext.Occasion.OUTAGE);
     Map<Endpoint, Eligibility> eligibility = new LinkedHashMap<>();
+    Optional<String> wait = new RedisSuccession(ctx, master).obstacle();
     for (NodeSnapshot replica : selection.replicas()) {
+      Eligibility own = ReplicaSelection.eligibility(replica, selection);
       eligibility.put(
-          ctx.announced(replica.address()), ReplicaSelection.eligibility(replica, selection));
+          ctx.announced(replica.address()),
+          wait.isPresent() && own.canBeForced()
+              ? new Eligibility(wait, own.isLagging(), own.inFullSync(), own.doubt(), true)
+              : own);
     }
     int promotable =
         (int) eligibility.values().stream().filter(e -> e.obstacle().isEmpty()).count();

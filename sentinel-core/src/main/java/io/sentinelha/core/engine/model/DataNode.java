@@ -31,6 +31,7 @@ public final class DataNode {
   public final ObservedRole role;
   public final NodeHealth health = new NodeHealth();
   public final NodeTask task = new NodeTask();
+  public final WitnessState witness = new WitnessState();
   public final GuardPoll guardPoll = new GuardPoll();
   public final StaleMasterPause pause = new StaleMasterPause();
   public final HelloSchedule hello = new HelloSchedule();
@@ -243,6 +244,7 @@ public final class DataNode {
     if (!info.runId().equals(before.runId())) {
       task.refusedPromotion = false;
       aliases.clear();
+      witness.processSeen(!before.runId().isEmpty(), ctx.now);
     }
     if (!info.replicatesFrom().equals(before.replicatesFrom())) {
       role.followsSince = info.receivedAt();
@@ -295,6 +297,15 @@ public final class DataNode {
    */
   public boolean wasLinkedSinceRepointed() {
     return info.isLinked() || info.linkedUntil() > role.followsSince + 1_000;
+  }
+
+  /**
+   * Whether it replicates from no server, because a leader fenced it or it started without a role.
+   */
+  public boolean isFenced() {
+    return role.reported == Role.REPLICA
+        && info.isReplica()
+        && info.replicatesFrom(NodeSnapshot.NO_MASTER);
   }
 
   public boolean followsMaster() {

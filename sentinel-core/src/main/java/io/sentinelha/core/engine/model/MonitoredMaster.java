@@ -88,6 +88,13 @@ public final class MonitoredMaster extends Schedulable {
   /** Its lossless group's replica sets, as the servers or the peers last reported them. */
   public Optional<View> rememberedView;
 
+  // Only for a lossless group of stock servers.
+  public Optional<MasterReport> lastReport = Optional.empty();
+  public Optional<PendingCommit> pendingCommit = Optional.empty();
+
+  /** When the master was last re-elected. */
+  public long reelectedAt = EngineTime.NEVER;
+
   /** By the sender's id. */
   public final Map<String, IgnoredHello> ignoredHellos = new LinkedHashMap<>();
 
@@ -311,6 +318,16 @@ public final class MonitoredMaster extends Schedulable {
   }
 
   // Changes.
+
+  /**
+   * The leader now attaches the servers. If one ignores that, the next election must wait longer.
+   */
+  public void reelected() {
+    reelectedAt = ctx.now;
+    replicas().stream()
+        .filter(r -> r.isReachable() && !r.isReplicaOfMaster())
+        .forEach(r -> r.roleRetry.sent(ctx.now));
+  }
 
   public void beginOutage() {
     outage = Optional.of(new Outage());

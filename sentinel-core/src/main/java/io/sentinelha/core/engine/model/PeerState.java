@@ -38,6 +38,12 @@ public final class PeerState {
 
   private long voteAskedIn = -1;
   private long voteAnsweredIn = -1;
+
+  /** When the query in flight was sent, if it only asks for the peer's last vote. */
+  private long lastVoteAskedAt = EngineTime.NEVER;
+
+  private long lastVote;
+  private long lastVoteAsOf = EngineTime.NEVER;
   public final HelloSchedule hello = new HelloSchedule();
   public final PeerDelivery pause = new PeerDelivery();
   public final PeerDelivery removals = new PeerDelivery();
@@ -106,7 +112,28 @@ public final class PeerState {
     return voteAnsweredIn == epoch.value();
   }
 
+  /** Applies the answer if the query only asked for the last vote, and returns whether it did. */
+  public boolean lastVoteReported(long epoch) {
+    if (lastVoteAskedAt == EngineTime.NEVER) {
+      return false;
+    }
+    lastVote = epoch;
+    lastVoteAsOf = lastVoteAskedAt;
+    queryEnded();
+    return true;
+  }
+
+  /** Whether it had this configuration and no later vote, when asked at or after that moment. */
+  public boolean hasAccepted(Epoch config, long moment) {
+    // A peer with another master answers 0.
+    return configEpoch.equals(config)
+        && lastVoteAsOf >= moment
+        && lastVote > 0
+        && lastVote <= config.value();
+  }
+
   public void queryEnded() {
+    lastVoteAskedAt = EngineTime.NEVER;
     voteAnsweredIn = voteAskedIn;
     queryInFlight = false;
     queryIsStale = false;
@@ -129,6 +156,7 @@ public final class PeerState {
       queriedAt = ctx.now;
       if (question.candidate().isPresent()) {
         voteAskedIn = question.epoch();
+        lastVoteAskedAt = question.epoch() == 0 ? ctx.now : EngineTime.NEVER;
       }
       ctx.wakeAt(ctx.now + period);
       return true;

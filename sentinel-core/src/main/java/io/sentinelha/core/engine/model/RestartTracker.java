@@ -94,7 +94,7 @@ public final class RestartTracker {
     }
   }
 
-  void reset() {
+  public void reset() {
     witnesses = List.of();
   }
 

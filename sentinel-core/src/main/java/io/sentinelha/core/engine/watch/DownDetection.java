@@ -10,7 +10,9 @@ import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.context.EventLoopLag;
 import io.sentinelha.core.engine.failover.ChangedLine;
+import io.sentinelha.core.engine.failover.Fencing;
 import io.sentinelha.core.engine.failover.IsolatedMaster;
+import io.sentinelha.core.engine.failover.RedisWitnesses;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.MonitorLink;
@@ -102,7 +104,9 @@ public record DownDetection(EngineContext ctx, MonitoredMaster master) {
     if (new ChangedLine(ctx, master).successor().isPresent()) {
       return Optional.of(Cause.SUPERSEDED);
     }
-    if (cameBackEmpty() || master.topology.hasLostData()) {
+    if (cameBackEmpty()
+        || master.topology.hasLostData()
+        || new RedisWitnesses(master).isMasterInDoubt()) {
       return Optional.of(Cause.CAME_BACK_EMPTY);
     }
     if (new IsolatedMaster(ctx, master).needsFailover()) {
@@ -145,6 +149,9 @@ public record DownDetection(EngineContext ctx, MonitoredMaster master) {
     DataNode node = master.node();
     if (node.role.reported != Role.REPLICA) {
       return false;
+    }
+    if (node.isFenced() && Fencing.of(master) == Fencing.REDIS) {
+      return !node.isDrained(); // Only a leader can give it a role, so waiting gains nothing.
     }
     long infoPeriod = ctx.tuning.of(TunablePeriod.INFO_PERIOD);
     // Adopting a node closes its connections, which must not bring the master up again.

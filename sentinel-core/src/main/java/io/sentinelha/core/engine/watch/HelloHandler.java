@@ -166,7 +166,7 @@ public record HelloHandler(EngineContext ctx, MasterRegistry registry) {
       adoptConfiguration(
           master, peerState.peer, master.topology.canonicalAddress(hello.master()), config);
     }
-    if (newer || !known || master.hasDrained()) {
+    if (newer || !known || master.hasDrained() || master.pendingCommit.isPresent()) {
       master.scheduleEvaluation();
     } else {
       master.viewChanged();
@@ -249,12 +249,15 @@ public record HelloHandler(EngineContext ctx, MasterRegistry registry) {
         master.activeFailover().filter(own -> config.isAfter(own.epoch())).isPresent();
     if (!outdated) {
       boolean endsAttempt =
-          (Fencing.changesViews(master) || master.mayBeStandby() || master.mode.wasGiven())
+          (Fencing.of(master) != Fencing.NONE || master.mayBeStandby() || master.mode.wasGiven())
               && !master.votes.epoch().isAfter(config);
       if (master.isIdle() && endsAttempt) {
         master.observer.kept();
         master.electionTimer.reset();
         master.nodes().forEach(DataNode::scheduleInfo);
+        if (Fencing.of(master) == Fencing.REDIS) {
+          stockMasterReelected(master);
+        }
       }
       return;
     }
@@ -267,5 +270,13 @@ public record HelloHandler(EngineContext ctx, MasterRegistry registry) {
     }
     master.observer.movedBy(from, here, config);
     master.stay();
+  }
+
+  private void stockMasterReelected(MonitoredMaster master) {
+    if (master.node().isFenced() || (master.isDown() && !master.answers())) {
+      // The leader has newer facts, and the old ones must not start another election.
+      master.stay();
+    }
+    master.reelected();
   }
 }

@@ -9,9 +9,11 @@ import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.failover.Fencing;
 import io.sentinelha.core.engine.failover.GroupMemory;
+import io.sentinelha.core.engine.failover.RedisWitnesses;
 import io.sentinelha.core.engine.failover.RemovalTracker;
 import io.sentinelha.core.engine.failover.ServerViews;
 import io.sentinelha.core.engine.model.DataNode;
+import io.sentinelha.core.engine.model.LastInfo;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.standby.LinkWatch;
 import io.sentinelha.quorum.view.Member;
@@ -31,9 +33,11 @@ public record InfoReplyHandler(EngineContext ctx, MonitoredMaster master) {
       // The node answers, so its name may resolve again.
       ctx.lookUp(node.address.host(), master.name);
     }
+    LastInfo before = node.info();
     master.topology.applyInfo(node, info, ctx.now);
 
     info.role().ifPresent(role -> updateRole(node, role));
+    new RedisWitnesses(master).reported(node, before);
     master.observer.infoReceived(node);
     if (node == master.node()) {
       node.logOffset();

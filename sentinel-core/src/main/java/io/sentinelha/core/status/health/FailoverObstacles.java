@@ -46,6 +46,7 @@ record FailoverObstacles(
   private Optional<Finding> find() {
     return neverReached()
         .or(this::votes)
+        .or(() -> WaitingGroup.of(facts))
         .or(this::replicas)
         .or(() -> LosslessFindings.obstacle(master))
         .or(this::permission)

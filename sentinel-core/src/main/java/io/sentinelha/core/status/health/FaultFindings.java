@@ -65,7 +65,11 @@ final class FaultFindings {
     Optional<Finding> rejection = Rejections.ofMaster(facts);
     if (master.node().isDown()) {
       found.add(
-          outage(rejection.or(() -> WriteFindings.demotedMaster(facts)))
+          outage(
+                  rejection.or(
+                      () ->
+                          WriteFindings.demotedMaster(facts)
+                              .filter(any -> !WaitingGroup.awaitsRole(master))))
               .causing(Impact.OUTAGE)
               .from(master.node().downSince()));
       return;
@@ -127,6 +131,11 @@ final class FaultFindings {
       return FindingCode.FAILING_OVER.critical(
           ofRunningMaster.map(Finding::text).orElse(down) + "; a failover is under way",
           explain("wait a moment, then see the result with: "));
+    }
+    if (ofRunningMaster.isEmpty()
+        && (WaitingGroup.awaitsRole(master) || WaitingGroup.of(facts).isPresent())) {
+      return FindingCode.OUTAGE.causedBy(
+          obstacle.get(), down + " and cannot be failed over: " + obstacle.get().text(), "");
     }
     Optional<NodeView> promoted = SecondMasters.promotedByHand(facts);
     if (promoted.isPresent() && ofRunningMaster.isEmpty()) {

@@ -1,0 +1,81 @@
+package io.sentinelha.core.engine.failover;
+
+import io.sentinelha.core.engine.model.DataNode;
+import io.sentinelha.core.engine.model.MasterReport;
+import io.sentinelha.core.engine.model.MonitoredMaster;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Finds the fullest copy among stock servers of which too few are witnesses, as after a power cut.
+ * A server that has loaded an append-only file reports no position, so the choice can rest on its
+ * settings.
+ */
+record RedisRecovery(MonitoredMaster master) {
+
+  Optional<DataNode> source(List<DataNode> servers) {
+    List<DataNode> usable =
+        servers.stream().filter(n -> !new RedisWitnesses(master).hasLostData(n)).toList();
+    Optional<DataNode> furthest = furthest(usable.stream().filter(this::hasPosition).toList());
+    Optional<DataNode> fromFile =
+        usable.stream()
+            .filter(n -> !hasPosition(n) && n.data().hasKeys())
+            .max(
+                Comparator.<DataNode, Boolean>comparing(n -> n == master.node())
+                    .thenComparingLong(RedisRecovery::keys));
+    if (furthest.isPresent() && fromFile.isPresent()) {
+      return isBetterThanFile(furthest.get(), fromFile.get()) ? furthest : fromFile;
+    }
+    return furthest.or(() -> fromFile).or(() -> usable.stream().findFirst());
+  }
+
+  /**
+   * Whether this is the master, and it wrote each write to its file before any replica received it.
+   */
+  boolean hasCompleteFile(DataNode node) {
+    return node == master.node()
+        && node.data().stats().isAppendOnly()
+        && node.witness.syncsEveryWrite
+        && node.data().hasKeys()
+        && !master.topology.hasLostData();
+  }
+
+  private boolean hasPosition(DataNode node) {
+    return node.data().history().isPresent()
+        && (!node.data().stats().isAppendOnly() || new RedisWitnesses(master).isWitness(node));
+  }
+
+  /** Offsets run on across replication IDs, so they still order snapshots of unknown histories. */
+  private Optional<DataNode> furthest(List<DataNode> servers) {
+    RedisRanks ranks = new RedisRanks(master);
+    return servers.stream()
+        .max(
+            Comparator.<DataNode>comparingLong(
+                    n -> servers.stream().filter(other -> ranks.covers(n, other)).count())
+                .thenComparingLong(n -> n.data().offset()));
+  }
+
+  private boolean isBetterThanFile(DataNode node, DataNode fromFile) {
+    Optional<MasterReport> last = new RedisRanks(master).lastReport();
+    if (last.filter(this::wasConfirmedOnlyByWitnesses).isPresent() && isCurrent(node, last.get())) {
+      return true;
+    }
+    return !hasCompleteFile(fromFile)
+        && last.map(report -> isCurrent(node, report)).orElse(keys(node) >= keys(fromFile));
+  }
+
+  private boolean wasConfirmedOnlyByWitnesses(MasterReport last) {
+    return master.replicas().stream()
+        .allMatch(
+            r -> last.absent().contains(r.address) || new RedisWitnesses(master).isWitness(r));
+  }
+
+  private static boolean isCurrent(DataNode node, MasterReport last) {
+    return node.data().progressIn(last.data()).orElse(-1) >= last.data().offset();
+  }
+
+  private static long keys(DataNode node) {
+    return node.data().keys().orElse(0);
+  }
+}

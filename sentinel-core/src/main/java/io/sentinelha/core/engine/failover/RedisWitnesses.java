@@ -1,0 +1,106 @@
+package io.sentinelha.core.engine.failover;
+
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.context.EngineTime;
+import io.sentinelha.core.engine.model.DataNode;
+import io.sentinelha.core.engine.model.LastInfo;
+import io.sentinelha.core.engine.model.MasterReport;
+import io.sentinelha.core.engine.model.MonitoredMaster;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Tracks which Redis or Valkey servers are witnesses, as in rule 6 of the failover protocol: a
+ * server that has restarted is none until it has caught up with a master.
+ */
+public record RedisWitnesses(MonitoredMaster master) {
+
+  /** Applies a node's INFO. This runs at every level, so that a group can be raised to lossless. */
+  public void reported(DataNode node, LastInfo before) {
+    if (node == master.current()) {
+      masterReported();
+      return;
+    }
+    node.witness.compare(node.info());
+    if (!node.info().runId().equals(before.runId()) && Fencing.of(master) == Fencing.REDIS) {
+      master.current().scheduleInfo(); // It shows how far the new process must catch up.
+    }
+  }
+
+  void masterReported() {
+    DataNode node = master.current();
+    LastInfo info = node.info();
+    boolean wasPromoted = info.promotedAt() != EngineTime.NEVER || hasForkedSinceStart(node);
+    if (wasPromoted && Fencing.of(master) == Fencing.REDIS) {
+      node.restartTracker.reset(); // A leader has compared its data with the replicas'.
+    }
+    if (info.isReplica() || info.isLoading() || node.data().history().isEmpty()) {
+      return;
+    }
+    if (wasPromoted || info.attached().size() > info.synchronizing().size()) {
+      node.witness.leads();
+    }
+    if (!node.witness.hasCaughtUp()) {
+      return;
+    }
+    for (DataNode other : master.nodes()) {
+      other.witness.masterReported(node.data().history().orElseThrow(), node.infoRequestedAt());
+      other.witness.compare(other.info());
+    }
+    List<Endpoint> absent =
+        master.replicas().stream()
+            .filter(r -> r.link.isRefused() && !info.attached().contains(r.address))
+            .map(r -> r.address)
+            .toList();
+    master.lastReport =
+        Optional.of(new MasterReport(master.configEpoch, info.receivedAt(), node.data(), absent));
+  }
+
+  boolean isWitness(DataNode node) {
+    LastInfo info = node.info();
+    if (node.data().history().isEmpty() || info.isLoading() || hasLostData(node)) {
+      return false;
+    }
+    // An append-only file has no replication ID, so the first sync after a start is a full one.
+    boolean isAppendOnly = node.data().stats().isAppendOnly();
+    boolean hadFullSync = isAppendOnly && info.linkedUntil() != EngineTime.NEVER;
+    boolean isFormerMaster =
+        node != master.node()
+            && !node.witness.hasRestarted()
+            && (isAppendOnly || !info.isReplica());
+    return node.witness.hasCaughtUp() || hadFullSync || isFormerMaster || hasForkedSinceStart(node);
+  }
+
+  /**
+   * Without a snapshot, only a promotion or a second sync gives a process a previous replication
+   * ID.
+   */
+  private static boolean hasForkedSinceStart(DataNode node) {
+    return node.data().stats().isAppendOnly()
+        && node.data().hasForked()
+        && !node.info().isLoading();
+  }
+
+  boolean hasLostData(DataNode node) {
+    return node == master.node() && master.topology.hasLostData();
+  }
+
+  /**
+   * Whether the master has started with its role, and may lack writes that a fenced replica keeps.
+   */
+  public boolean isMasterInDoubt() {
+    DataNode node = master.node();
+    return !node.witness.hasCaughtUp()
+        && Fencing.of(master) == Fencing.REDIS
+        && node.data().history().isPresent()
+        && !node.info().isReplica()
+        && !isWitness(node)
+        && master.replicas().stream()
+            .anyMatch(
+                r ->
+                    r.isFenced()
+                        && !r.isDown()
+                        && isWitness(r)
+                        && !r.data().isContainedIn(node.data()));
+  }
+}
