@@ -91,6 +91,8 @@ public record SyncRule(
     Optional<Position> known = head.filter(own -> isCredible(own, latest, source));
     long needed = Math.max(known.orElse(latest).offset(), latest.offset());
     long kept = sharedOffset(data, source, lineage);
+    Optional<String> unseenId =
+        known.map(Position::history).filter(id -> !id.equals(latest.history()));
 
     boolean hasAllData =
         known.filter(own -> lineage.shares(source, own.history()) >= needed).isPresent();
@@ -110,6 +112,12 @@ public record SyncRule(
             // The head may have taken over, while supervisors with an older state report a standby.
             new Row(isStopped, Refused.STOPPED),
             new Row(hasSameHistory, once(server, Math.max(latest.offset(), source.offset()))),
+            // The supervisors accept a new ID only while the link is up, so they would never see
+            // it.
+            new Row(
+                unseenId.filter(id -> lineage.isHandedOver(source, id)).isPresent(),
+                once(server, source.offset())),
+            new Row(unseenId.isPresent() && needed > latest.offset(), Refused.OLDER),
             new Row(needed > latest.offset(), Refused.UNSEEN),
             new Row(hasFailedOver || isHandedOver, once(server, source.offset())),
             new Row(kept < latest.offset(), Refused.OLDER))

@@ -4,7 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.quorum.standby.Lineage.Fork;
 import io.sentinelha.quorum.view.Position;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -57,5 +61,26 @@ final class LineageTest {
     assertThat(consent.covers(renamed, "run", Lineage.NONE)).isTrue();
     assertThat(consent.covers(renamed, "restarted", Lineage.NONE)).isFalse();
     assertThat(consent.covers(MASTER, "run", Lineage.NONE)).isFalse();
+  }
+
+  @Test
+  void theLinkDoesNotWaitForSupervisorsThatHaveMissedTheHeadsLastId() {
+    StandbyData seen = new StandbyData(List.of(new Position("b", 190)), 0, OptionalLong.of(1));
+    LinkPermit permit = new LinkPermit(GroupRole.ASSUMED_STANDBY, List.of(seen), List.of());
+    List<SourceServer> servers = List.of(new SourceServer("m", true, true, false, MASTER, 0));
+    Function<String, SyncVerdict> verdict =
+        forks ->
+            new SyncRule(
+                    permit,
+                    Optional.of(new Position("c", 314)),
+                    servers,
+                    true,
+                    published(forks),
+                    "run")
+                .decide();
+
+    assertThat(verdict.apply("fork_b_c:200")).isEqualTo(SyncVerdict.Refused.OLDER);
+    assertThat(verdict.apply("fork_b_c:200,fork_c_d_handover:300"))
+        .isInstanceOf(SyncVerdict.Allowed.class);
   }
 }

@@ -100,6 +100,10 @@ final class ReplicaData {
     if (r.info().inFullSync()) {
       doubts.add(Doubt.FULL_SYNC);
     }
+    if (r.awaitsSource()) {
+      return doubts; // As the head, it would erase no other node before it has synced from the
+      // source.
+    }
     if (r.info().wasNeverSynced()) {
       doubts.add(Doubt.NEVER_SYNCED);
     }

@@ -297,11 +297,7 @@ public final class ReplicaSelection {
   /** A lossless group stays unavailable instead of promoting a replica without its history. */
   private static boolean isTooDoubtful(NodeSnapshot r, SelectionContext c) {
     if (c.occasion() == Occasion.PLANNED) {
-      Doubt doubt = ReplicaData.doubt(r, c);
-      // Such a head erases no other node before it has synced from the source.
-      boolean isHarmless =
-          r.awaitsSource() && (doubt == Doubt.NEVER_SYNCED || doubt == Doubt.OTHER_HISTORY);
-      return doubt != Doubt.NONE && !isHarmless;
+      return ReplicaData.doubt(r, c) != Doubt.NONE;
     }
     if (!c.settings().isLossless()) {
       return false;
