@@ -60,12 +60,12 @@ record ServerStop(NodeConnection node) {
     return guard().isStopped() && ScriptStop.toStop(scriptUsers()).isEmpty();
   }
 
-  /** Leaves a server alone that was not stopped. */
-  void resumeCommands(boolean mayRewrite) {
+  /** Leaves a server alone that was not stopped. Returns false if its file may have the stop. */
+  boolean resumeCommands(boolean mayRewrite) {
     WriteStop found = guard();
     WriteStop resumed = found.resumed();
     if (resumed.equals(found)) {
-      return;
+      return true;
     }
     List<List<String>> requests =
         List.of(set(LAG, resumed.maxLagSeconds()), set(REPLICAS, resumed.minReplicas()));
@@ -75,13 +75,20 @@ record ServerStop(NodeConnection node) {
     if (saves && succeeds(List.of("MULTI"))) {
       requests.forEach(this::succeeds);
       succeeds(REWRITE);
-      if (succeeds(List.of("EXEC")) && guard().equals(resumed)) {
-        return;
+      if (commits()) {
+        return true;
       }
     }
     requests.forEach(this::call);
-    if (saves) {
-      succeeds(REWRITE);
+    return node.facts().server().lacksConfigFile() || (saves && succeeds(REWRITE));
+  }
+
+  private boolean commits() {
+    try {
+      return RespClient.elements(node.call("EXEC")).stream()
+          .noneMatch(RespValue.ErrorReply.class::isInstance);
+    } catch (IOException e) {
+      return false;
     }
   }
 

@@ -155,11 +155,11 @@ final class Source implements AutoCloseable {
   }
 
   /** Undoes {@link #stop}, also that of an earlier command. */
-  void resume(boolean mayRewrite) {
+  void resume(SourceFiles files) {
     // The guard is set first and lifted last, because the link recognizes a stop by it.
-    servers().forEach(server -> server.resumeScripts(mayRewrite));
+    servers().forEach(server -> server.resumeScripts(files.mayRewrite()));
     if (supervised.isEmpty()) {
-      servers().forEach(server -> server.resumeCommands(mayRewrite));
+      servers().forEach(files::resume);
       return;
     }
     ModeClient group = supervised.get();

@@ -22,8 +22,18 @@ record SourceFiles(boolean mayRewrite, Consumer<String> warn) {
           save(server);
         }
       } catch (CommandFailedException e) {
-        warnUnsaved(server);
+        warn.accept(
+            "the source's server %s no longer answers, and may restart without the stop. Check it now, or shut it down"
+                .formatted(server.node().address()));
       }
+    }
+  }
+
+  void resume(ServerStop server) {
+    if (!server.resumeCommands(mayRewrite)) {
+      warn.accept(
+          "the file of the source's server %s was not rewritten. If it has a min-replicas-to-write of a million or more, set that back"
+              .formatted(server.node().address()));
     }
   }
 

@@ -67,7 +67,7 @@ record TakeOver(ModeClient group, Nodes own, Source source, SourceFiles files) {
       return false;
     }
     group.hold(HOLD); // The election has ended the hold, and the source still refuses writes.
-    source.resume(files.mayRewrite());
+    source.resume(files);
     group.hold(Duration.ZERO);
     return true;
   }
