@@ -2,12 +2,9 @@ package io.sentinelha.proxy.session;
 
 import static io.sentinelha.proxy.session.CommandClassifier.keyword;
 
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import io.sentinelha.resp.ScriptDigest;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -62,7 +59,7 @@ public final class ScriptRegistry {
     if (!bodies.remove(body)) {
       bytes += size(body);
       if (digests != null) {
-        digests.add(digest(body));
+        digests.add(ScriptDigest.of(body));
       }
     }
     bodies.add(body);
@@ -72,7 +69,7 @@ public final class ScriptRegistry {
       bytes -= size(dropped);
       oldest.remove();
       if (digests != null && !loaded.contains(dropped)) {
-        digests.remove(digest(dropped));
+        digests.remove(ScriptDigest.of(dropped));
       }
     }
   }
@@ -84,9 +81,7 @@ public final class ScriptRegistry {
   synchronized List<String> hideUnknown(List<String> args) {
     if (digests == null) {
       digests =
-          bodies().stream()
-              .map(ScriptRegistry::digest)
-              .collect(Collectors.toCollection(HashSet::new));
+          bodies().stream().map(ScriptDigest::of).collect(Collectors.toCollection(HashSet::new));
     }
     List<String> request = new ArrayList<>(args);
     for (int i = 2; i < args.size(); i++) {
@@ -95,17 +90,6 @@ public final class ScriptRegistry {
       }
     }
     return request;
-  }
-
-  private static String digest(String body) {
-    try {
-      return HexFormat.of()
-          .formatHex(
-              MessageDigest.getInstance("SHA-1")
-                  .digest(body.getBytes(StandardCharsets.ISO_8859_1)));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JVM has SHA-1", e);
-    }
   }
 
   private static long size(String body) {

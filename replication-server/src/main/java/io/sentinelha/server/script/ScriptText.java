@@ -4,9 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.QuotedTokens;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
+import io.sentinelha.resp.ScriptDigest;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -16,12 +14,7 @@ final class ScriptText {
   private ScriptText() {}
 
   static String sha1(String text) {
-    try {
-      return HexFormat.of()
-          .formatHex(MessageDigest.getInstance("SHA-1").digest(text.getBytes(ISO_8859_1)));
-    } catch (NoSuchAlgorithmException e) {
-      throw new AssertionError("the JVM does not provide SHA-1", e);
-    }
+    return ScriptDigest.of(text);
   }
 
   /** Splits the {@code #!} line into tokens. */
