@@ -87,13 +87,18 @@ final class FollowCommand extends ClientCommand {
     if (status.role() == Kind.PRIMARY && seen.filter(SourceFacts::isReplica).isPresent()) {
       throw new CommandFailedException("nothing was changed: " + seen.get().problem());
     }
+    boolean changesRole = discards || !status.role().isStandby();
+    MoveSurvey survey =
+        new MoveSurvey(group, sourceProfile, !isForced && !status.role().isStandby(), this::warn);
+    if (changesRole || dryRun) {
+      survey.refuseLastingProblem(surveyed);
+    }
     ShownSource shown = ShownSource.of(group, surveyed);
     SourceFacts source = shown.facts();
-    boolean changesRole = discards || !status.role().isStandby();
+
     Optional<String> loss = changesRole ? check(group, status, shown) : Optional.empty();
     if (changesRole || dryRun) {
-      new MoveSurvey(group, sourceProfile, !isForced && !status.role().isStandby(), this::warn)
-          .run(source);
+      survey.run(source);
     }
     SkippedCommands skipped = new SkippedCommands(group);
     if (changesRole) {

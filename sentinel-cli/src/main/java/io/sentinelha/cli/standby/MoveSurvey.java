@@ -4,6 +4,7 @@ import io.sentinelha.cli.client.Amounts;
 import io.sentinelha.cli.client.CommandFailedException;
 import io.sentinelha.cli.client.NodeConnection;
 import io.sentinelha.core.acl.AclRules;
+import io.sentinelha.quorum.standby.LinkStatus;
 import io.sentinelha.quorum.standby.SourceFacts;
 import io.sentinelha.quorum.standby.SourceTraits;
 import io.sentinelha.resp.RespValue;
@@ -30,6 +31,24 @@ record MoveSurvey(
 
   /** The servers' default soft limit. */
   private static final long USUAL_BUFFER_BYTES = 64L << 20;
+
+  /** The command waits for other problems of the source to pass. */
+  void refuseLastingProblem(ModeStatus status) {
+    Optional<SourceTraits> traits = SourceTraits.of(status.fields());
+    Optional<SourceFacts> facts =
+        status
+            .link()
+            .map(LinkStatus::source)
+            .filter(source -> !source.problem().isEmpty() && !source.runId().isEmpty());
+    if (traits.isPresent() && facts.isPresent()) {
+      requireSync(facts.get(), traits.get());
+      try (Nodes own = Nodes.of(group.supervisor(), group.name())) {
+        requireDatabases(own, traits.get().databases());
+      } catch (IOException e) {
+        throw NodeConnection.failure("nothing was changed: the comparison with the source", e);
+      }
+    }
+  }
 
   void run(SourceFacts facts) {
     ModeStatus status = group.status();

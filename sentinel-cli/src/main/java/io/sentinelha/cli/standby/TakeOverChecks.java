@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Surveys a source with an administrator's login, for {@code follow} and {@code switchover}: what
@@ -56,17 +57,18 @@ record TakeOverChecks(List<String> objections, List<String> warnings) {
     return checks;
   }
 
-  /** An interrupted switchover may have left a {@link ScriptStop}, which is no difference. */
+  /** An earlier switchover may have left a {@link ScriptStop}, which is no difference. */
   private static List<UserDrift.Difference> userDifferences(
       NodeConnection source, NodeConnection head) throws IOException {
     List<String> users = source.texts("ACL", "LIST");
-    boolean isStopped = !ScriptStop.toResume(AclRules.parse(users)).isEmpty();
+    List<String> own = head.texts("ACL", "LIST");
+    boolean isStopped =
+        Stream.of(users, own)
+            .map(AclRules::parse)
+            .anyMatch(side -> !ScriptStop.toResume(side).isEmpty());
     // Without a version, the rights to commands are not compared.
     return UserDrift.between(
-        users,
-        isStopped ? NodeFacts.parse("") : source.facts(),
-        head.texts("ACL", "LIST"),
-        head.facts());
+        users, isStopped ? NodeFacts.parse("") : source.facts(), own, head.facts());
   }
 
   void findSentinels(String clients) {
