@@ -33,7 +33,7 @@ final class FailoverMeters {
   /** Bounds the deduplication map. Only each master's latest records are ever reported again. */
   private static final int MAX_TRACKED = 10_000;
 
-  private record Switch(String trigger, long timeMillis) {}
+  private record Switch(String trigger, long timeMillis, Account account) {}
 
   private final MeterRegistry registry;
   private final Counter lost;
@@ -83,7 +83,7 @@ final class FailoverMeters {
           default -> AUTOMATIC;
         };
     if (account.outcome() == Outcome.SWITCHED) {
-      switches.put(account.primary(), new Switch(trigger, System.currentTimeMillis()));
+      switches.put(account.primary(), new Switch(trigger, System.currentTimeMillis(), account));
     }
     if (account.standing() == Account.Standing.LEADER) {
       failovers(trigger, account.outcome()).increment();
@@ -96,7 +96,7 @@ final class FailoverMeters {
     }
   }
 
-  /** Returns the time of the last switch for each master that is still monitored. */
+  /** Returns the time and the outage of the last switch for each master that is still monitored. */
   MetricSnapshots lastSwitches(Set<String> watched) {
     switches.keySet().retainAll(watched);
     Gauges gauges = new Gauges(List.of());
@@ -107,6 +107,18 @@ final class FailoverMeters {
     switches.forEach(
         (name, last) ->
             gauge.add(last.timeMillis / 1e3, Gauges.MASTER, name, "trigger", last.trigger));
+    Gauges.Family outage =
+        gauges.named(
+            "sentinelha_last_switch_outage_seconds",
+            "Outage of the last change of master, if this supervisor led it");
+    switches.forEach(
+        (name, last) -> {
+          if (last.account.standing() == Account.Standing.LEADER) {
+            last.account
+                .outage()
+                .ifPresent(millis -> outage.add(millis / 1e3, Gauges.MASTER, name));
+          }
+        });
     return gauges.build();
   }
 

@@ -1,17 +1,23 @@
 package io.sentinelha.it.metrics;
 
+import static io.sentinelha.it.metrics.Dashboard.FAILOVER;
+import static io.sentinelha.it.metrics.Dashboard.SUPERVISORS;
+import static io.sentinelha.it.metrics.Dashboard.WRITES;
 import static io.sentinelha.it.metrics.OperatorConsole.CRITICAL;
 import static io.sentinelha.it.metrics.OperatorConsole.WARNING;
 import static io.sentinelha.it.metrics.OperatorConsole.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.it.metrics.GroupFault.Harm;
 import io.sentinelha.it.metrics.GroupFault.Remedy;
 import io.sentinelha.testkit.SharesCores;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -20,7 +26,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** For each fault of a real group, status and the alerts are right, and the remedy works. */
+/**
+ * For each fault of a real group, status, the page, the alerts and the dashboard agree, and the
+ * remedy works.
+ */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SharesCores
 final class BrokenGroupTest {
@@ -62,7 +71,19 @@ final class BrokenGroupTest {
     String severity = fault.harm == Harm.DEGRADED ? WARNING : CRITICAL;
     JsonNode cause = group.console.awaitCause(severity, fault.code, fault.text);
     eventually(() -> assertThat(group.acceptsWrites()).isEqualTo(fault.harm != Harm.WRITES_FAIL));
-    group.console.awaitAlert(severity, fault.alert);
+    group.console.awaitAlert(
+        severity,
+        fault.alert,
+        view -> {
+          OperatorConsole.Status status = group.console.status();
+          assertThat(view.findings()).contains(severity + " " + fault.code);
+          assertTiles(fault, status, view.tiles());
+          // A page has one supervisor's view, so it lacks what only a comparison reveals.
+          String headline =
+              status.supervisors().findValuesAsText("code").contains(fault.code) ? fault.text : "";
+          assertThat(PageHeadline.of(status.supervisors(), group.console.directory()))
+              .anyMatch(page -> page.tone().equals(severity) && page.text().contains(headline));
+        });
 
     assertThat(cause.hasNonNull("command"))
         .as("%s", cause)
@@ -71,6 +92,28 @@ final class BrokenGroupTest {
       group.console.applyRemedy(cause);
       eventually(() -> assertThat(group.acceptsWrites()).as("writes after the remedy").isTrue());
     }
+  }
+
+  private static void assertTiles(
+      GroupFault fault, OperatorConsole.Status status, Map<String, String> tiles) {
+    List<String> writable = status.supervisors().findValuesAsText("writable");
+    List<String> possible = status.supervisors().findValuesAsText("failoverPossible");
+    assertThat(tiles)
+        .containsEntry(
+            WRITES,
+            fault.harm == Harm.WRITES_FAIL || writable.contains("false")
+                ? "red: No"
+                : "green: Yes");
+    assertThat(tiles)
+        .containsEntry(
+            SUPERVISORS,
+            status.supervisors().size() == ProcessGroup.NODES
+                ? "green: All up"
+                : "orange: Some down");
+    String blocked = fault.harm == Harm.DEGRADED ? "orange" : "red";
+    assertThat(tiles.get(FAILOVER))
+        .startsWith(
+            fault.harm == Harm.NO_FAILOVER || possible.contains("false") ? blocked : "green");
   }
 
   private BreakableGroup takeGroup() throws IOException {

@@ -1,5 +1,8 @@
 package io.sentinelha.it.metrics;
 
+import static io.sentinelha.it.metrics.Dashboard.FAILOVER;
+import static io.sentinelha.it.metrics.Dashboard.STATUS;
+import static io.sentinelha.it.metrics.Dashboard.WRITES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -13,14 +16,15 @@ import java.io.StringWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
+import org.assertj.core.api.ThrowingConsumer;
 import org.awaitility.core.ThrowingRunnable;
 import picocli.CommandLine;
 
 /**
- * What an operator has: {@code sentinel status}, the alerts, and a shell to paste remedies into.
+ * What an operator has: {@code sentinel status}, the status page, the alerts, the dashboard, and a
+ * shell to paste remedies into.
  *
  * @param port of the supervisor that is contacted
  */
@@ -33,8 +37,13 @@ record OperatorConsole(int port, List<Integer> metricsPorts, Path directory) {
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  /** The exit status and the findings of {@code sentinel status}. */
-  record Status(int exit, JsonNode findings) {}
+  /** The exit status, the findings and the replies of {@code sentinel status}. */
+  record Status(int exit, JsonNode findings, JsonNode supervisors) {
+    @Override
+    public String toString() {
+      return exit + " " + findings;
+    }
+  }
 
   static void eventually(ThrowingRunnable check) {
     await()
@@ -56,7 +65,8 @@ record OperatorConsole(int port, List<Integer> metricsPorts, Path directory) {
             .setErr(new PrintWriter(err))
             .execute("--json", "-h", "127.0.0.1:" + port, "-a", SUPERVISOR_PASSWORD);
     assertThat(out.toString()).as(err.toString()).isNotEmpty();
-    return new Status(exit, JSON.readTree(out.toString()).required("findings"));
+    JsonNode json = JSON.readTree(out.toString());
+    return new Status(exit, json.required("findings"), json.required("supervisors"));
   }
 
   /** Waits until the first finding is this one, and returns it. */
@@ -75,21 +85,41 @@ record OperatorConsole(int port, List<Integer> metricsPorts, Path directory) {
     return Objects.requireNonNull(cause.get());
   }
 
-  /** Waits until this alert fires, and no more severe one. */
   void awaitAlert(String severity, String name) {
+    awaitAlert(severity, name, view -> {});
+  }
+
+  /** Waits until this alert fires and no more severe one, and the dashboard has that severity. */
+  void awaitAlert(String severity, String name, ThrowingConsumer<OnCallView> more) {
     eventually(
         () -> {
-          Map<String, String> firing = AlertRules.firing(metricsPorts, directory);
-          assertThat(firing).containsEntry(name, severity);
-          assertThat(firing.values()).as("%s", firing).isSubsetOf(severity, WARNING);
+          OnCallView view = view();
+          assertThat(view.alerts()).containsEntry(name, severity);
+          assertThat(view.alerts().values()).as("%s", view).isSubsetOf(severity, WARNING);
+          assertThat(view.tiles())
+              .containsEntry(
+                  STATUS, severity.equals(CRITICAL) ? "red: Critical" : "orange: Degraded");
+          more.acceptThrows(view);
         });
+  }
+
+  private OnCallView view() throws IOException, InterruptedException {
+    return OnCallView.of(LastingScrape.ofSupervisors(metricsPorts), ".+", directory);
   }
 
   void awaitAllClear() {
     eventually(
         () -> {
-          assertThat(status()).isEqualTo(new Status(0, JSON.createArrayNode()));
-          assertThat(AlertRules.firing(metricsPorts, directory)).isEmpty();
+          Status status = status();
+          assertThat(status.findings()).isEmpty();
+          assertThat(status.exit()).isZero();
+          OnCallView view = view();
+          assertThat(view.alerts()).isEmpty();
+          assertThat(view.findings()).isEmpty();
+          String colour = status.supervisors().at("/0/status/masters").isEmpty() ? "gray" : "green";
+          assertThat(view.tiles())
+              .extractingByKeys(STATUS, WRITES, FAILOVER)
+              .allMatch(tile -> tile.startsWith(colour));
         });
   }
 

@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -71,16 +72,10 @@ final class PrometheusTest {
           .containsOnlyOnce("SentinelFailover")
           .isSubsetOf("SentinelFailover", "SentinelWritesLost");
 
-      List<String> panels =
-          json.readTree(http.example("grafana-dashboard.json")).findValuesAsText("expr");
-      assertThat(panels).isNotEmpty();
-      panels.forEach(
-          panel ->
-              awaitData(
-                  prometheus,
-                  panel
-                      .replaceAll("\\$(job|proxy_job|master)", ".+")
-                      .replaceAll("\\$__\\w+", "5m")));
+      Map<String, String> queries = Dashboard.read().queries(ProcessGroup.NAME);
+      // These need a standby or minutes of history. DashboardTest has them.
+      queries.keySet().removeAll(DashboardTest.WITH_SCRIPTED_DATA);
+      queries.values().forEach(panel -> awaitData(prometheus, panel));
     }
   }
 
