@@ -19,6 +19,10 @@ public final class BufferBudget {
     this.limit = limit;
   }
 
+  long limit() {
+    return limit;
+  }
+
   public void setLimit(long bytes) {
     limit = bytes;
   }

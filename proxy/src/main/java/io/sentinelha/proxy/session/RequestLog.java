@@ -64,10 +64,21 @@ final class RequestLog {
       } else if (window.offer(data)) {
         return;
       } else {
-        rejection = ProxyReplies.BUFFERS_FULL_MESSAGE;
+        rejection =
+            outOfMemory(Math.max(scanner.announcedBytes(), unsentBytes() + data.readableBytes()));
       }
     }
     data.release();
+  }
+
+  /** A retry helps only if the request would fit without the other clients. */
+  private String outOfMemory(long bytes) {
+    long limit = limits.budget().limit();
+    return StreamWindow.peakBytes(bytes) <= limit
+        ? ProxyReplies.BUFFERS_FULL_MESSAGE
+        : "OOM the request is too large for the proxy's maxmemory-clients of "
+            + limit
+            + " bytes: raise that to three times the request's size, or send less at once";
   }
 
   private String tooLarge() {

@@ -72,6 +72,11 @@ final class StreamWindow {
     return true;
   }
 
+  /** While the buffer grows, the old and the new one both count. */
+  static long peakBytes(long content) {
+    return content * 5 / 2;
+  }
+
   private void replace(ByteBuf next, long nextBase, int nextReserved) {
     buffer.release();
     budget.release(reserved);
