@@ -93,7 +93,8 @@ public record GroupStatus(
   }
 
   /** A proxy that has registered with the supervisor. */
-  public record Proxy(String id, String address, String zone, long clients) {}
+  public record Proxy(
+      String id, String address, String zone, long clients, String user, long waitReplicas) {}
 
   /** One event of a current outage. */
   public record OutageEntry(long agoMillis, String what, String subject, String details) {}

@@ -5,6 +5,7 @@ import io.sentinelha.cli.client.CommandFailedException;
 import io.sentinelha.cli.client.Consent;
 import io.sentinelha.cli.client.DataGroup;
 import io.sentinelha.cli.client.GroupAddresses;
+import io.sentinelha.cli.client.GroupStatus;
 import io.sentinelha.cli.client.InterruptHook;
 import io.sentinelha.cli.client.MasterName;
 import io.sentinelha.cli.client.Progress;
@@ -51,6 +52,10 @@ abstract class GroupChangeCommand extends ClientCommand {
     Plan change(NodeChange change) {
       changes.add(change);
       return this;
+    }
+
+    Plan testsNewLinks() {
+      return by(rollout -> rollout.withNewLinks().run(changes));
     }
 
     /** For a plan with several stages. By default, all changes form one. */
@@ -157,7 +162,16 @@ abstract class GroupChangeCommand extends ClientCommand {
   }
 
   final GroupLogins logins(List<NodeState> nodes) {
-    return new GroupLogins(nodes, target.access().dataNodeLogin());
+    return new GroupLogins(nodes, proxies(), target.access().dataNodeLogin());
+  }
+
+  private List<GroupStatus.Proxy> proxies() {
+    try {
+      return policy().proxies();
+    } catch (CommandFailedException e) {
+      warn("the proxies' logins were not checked: " + e.text());
+      return List.of();
+    }
   }
 
   /** Asks the supervisor. A Redis Sentinel gives the defaults. */

@@ -1,6 +1,7 @@
 package io.sentinelha.cli.settings;
 
 import io.sentinelha.cli.client.ErrorReplyException;
+import io.sentinelha.cli.client.GroupStatus;
 import io.sentinelha.core.acl.AclRules;
 import io.sentinelha.core.engine.Credentials;
 import java.io.IOException;
@@ -13,7 +14,10 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Knows as whom replicas and supervisors log in to data nodes, and what would lock them out. */
+/**
+ * Knows as whom replicas, supervisors and proxies log in to data nodes, and what would lock them
+ * out.
+ */
 final class GroupLogins {
 
   private static final Pattern SUPERVISOR_NAME = Pattern.compile("sentinel-(\\p{XDigit}{8})-.*");
@@ -40,7 +44,13 @@ final class GroupLogins {
   private static final List<String> OF_OPERATOR =
       List.of("info", "acl|list", "acl|setuser", "acl|save", "config|get", "config|rewrite");
 
+  private static final String BARRIER = "__sentinel__:barrier";
+  private static final List<String> OF_PROXIES =
+      List.of("ping", "info", "command", "script|load", "client|unblock");
+  private static final List<String> OF_CONFIRMATIONS = List.of("publish", "wait");
+
   private final List<NodeState> nodes;
+  private final List<GroupStatus.Proxy> proxies;
   private final Credentials operator;
 
   /** The user of each supervisor that is connected, by the first eight digits of its ID. */
@@ -51,7 +61,8 @@ final class GroupLogins {
 
   private final Map<String, Integer> connections = new HashMap<>();
 
-  GroupLogins(List<NodeState> nodes, Credentials operator) {
+  GroupLogins(List<NodeState> nodes, List<GroupStatus.Proxy> proxies, Credentials operator) {
+    this.proxies = proxies;
     this.nodes = nodes;
     this.operator = operator;
     for (NodeState node : nodes) {
@@ -115,6 +126,12 @@ final class GroupLogins {
         : supervisorUsers.containsValue(user)) {
       found = found.or(() -> change.supervisorsLoss(mayRetirePasswords));
     }
+    for (GroupStatus.Proxy proxy : proxies) {
+      // A proxy without a login reports the default user, and needs it only to confirm writes.
+      if (proxy.user().equals(user) && (proxy.waitReplicas() > 0 || !user.equals("default"))) {
+        found = found.or(() -> change.proxysLoss(proxy));
+      }
+    }
     if (user.equals(operator.user().orElse("default"))) {
       found = found.or(() -> change.operatorsLoss(operator.password().orElse("")));
     }
@@ -128,11 +145,21 @@ final class GroupLogins {
         return Optional.of("the supervisors' password might no longer be accepted");
       }
       return loss("the supervisors", OF_SUPERVISORS)
-          .or(
-              () ->
-                  before.mayUseChannel(HELLO) && !after.mayUseChannel(HELLO)
-                      ? Optional.of("the supervisors could no longer use the channel " + HELLO)
-                      : Optional.empty());
+          .or(() -> channelLoss("the supervisors", HELLO));
+    }
+
+    Optional<String> proxysLoss(GroupStatus.Proxy proxy) {
+      String who = "the proxy " + proxy.address();
+      Optional<String> found = loss(who, OF_PROXIES);
+      return proxy.waitReplicas() == 0
+          ? found
+          : found.or(() -> loss(who, OF_CONFIRMATIONS)).or(() -> channelLoss(who, BARRIER));
+    }
+
+    private Optional<String> channelLoss(String who, String channel) {
+      return before.mayUseChannel(channel) && !after.mayUseChannel(channel)
+          ? Optional.of(who + " could no longer use the channel " + channel)
+          : Optional.empty();
     }
 
     Optional<String> operatorsLoss(String password) {

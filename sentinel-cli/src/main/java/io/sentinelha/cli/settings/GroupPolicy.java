@@ -2,6 +2,7 @@ package io.sentinelha.cli.settings;
 
 import io.sentinelha.cli.client.GroupStatus;
 import io.sentinelha.core.engine.AcceptedDifferences;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -10,7 +11,12 @@ import java.util.Optional;
  * @param isGuarded whether they manage the settings of write-safety
  * @param hasFailedOver whether a replica may be a former master
  */
-record GroupPolicy(boolean isGuarded, AcceptedDifferences accepted, boolean hasFailedOver) {
+record GroupPolicy(
+    boolean isGuarded,
+    AcceptedDifferences accepted,
+    boolean hasFailedOver,
+    boolean isLossless,
+    List<GroupStatus.Proxy> proxies) {
 
   static GroupPolicy of(Optional<GroupStatus> status) {
     return status
@@ -19,7 +25,9 @@ record GroupPolicy(boolean isGuarded, AcceptedDifferences accepted, boolean hasF
                 new GroupPolicy(
                     !group.setting("write-safety").equals("none"),
                     AcceptedDifferences.parse(group.setting(AcceptedDifferences.OPTION)),
-                    group.epoch() > 0))
-        .orElse(new GroupPolicy(false, AcceptedDifferences.NONE, false));
+                    group.epoch() > 0,
+                    group.setting("write-safety").equals("lossless"),
+                    group.proxies()))
+        .orElse(new GroupPolicy(false, AcceptedDifferences.NONE, false, false, List.of()));
   }
 }

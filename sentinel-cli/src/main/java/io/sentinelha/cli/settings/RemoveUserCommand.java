@@ -13,8 +13,8 @@ import picocli.CommandLine.Parameters;
     description = {
       "Deletes an ACL user on every data node of a group, and saves that.",
       "",
-      "The user's clients are disconnected. It refuses the users of the supervisors and the"
-          + " replicas, and your own."
+      "The user's clients are disconnected. It refuses the users of the supervisors, the"
+          + " replicas and the proxies, and your own."
     },
     footer = "  sentinel remove-user mymaster reports")
 public final class RemoveUserCommand extends GroupChangeCommand {

@@ -37,10 +37,21 @@ final class Rollout {
   /** Whether some process has a change, or may have one. */
   private boolean hasChanged;
 
+  private boolean testsNewLinks;
+
+  /** The replica whose link this command has closed, until it is up again. */
+  private Optional<GroupMember> disconnected = Optional.empty();
+
   Rollout(ChangeReport report, Progress progress, boolean isForced) {
     this.report = report;
     this.progress = progress;
     this.isForced = isForced;
+  }
+
+  /** For a setting that only a handshake uses: a link that is open proves nothing about it. */
+  Rollout withNewLinks() {
+    testsNewLinks = !isForced;
+    return this;
   }
 
   /**
@@ -63,6 +74,9 @@ final class Rollout {
           pending.add(change);
         } else if (!change.edits().isEmpty()) {
           applyAndVerify(change, applied);
+          if (testsNewLinks) {
+            requireNewLink(change.member(), changes);
+          }
         }
       } catch (IOException e) {
         stop(change.member(), e, applied);
@@ -95,6 +109,37 @@ final class Rollout {
     if (member instanceof NodeState node) {
       new PersistenceWait(node, progress).after(change, isForced);
     }
+  }
+
+  /** Makes this replica connect again, or for a master, one of its replicas. */
+  private void requireNewLink(GroupMember changed, List<NodeChange> all) throws IOException {
+    for (GroupMember replica :
+        changed.isMaster() ? all.stream().map(NodeChange::member).toList() : List.of(changed)) {
+      replica.refresh();
+      if (!replica.isMaster() && replica.connection().info().linkUp().orElse(false)) {
+        reconnect(replica);
+        return;
+      }
+    }
+  }
+
+  private void reconnect(GroupMember replica) throws IOException {
+    try {
+      replica.connection().call("CLIENT", "KILL", "TYPE", "master");
+    } catch (ErrorReplyException e) {
+      throw new IOException(
+          "a new link cannot be tested: " + e.getMessage() + ". --force skips the test", e);
+    }
+    disconnected = Optional.of(replica);
+    try {
+      requireLink(replica);
+    } catch (IOException e) {
+      throw new IOException(
+          replica.address()
+              + " could not connect to its master again; the logs of both have the reason",
+          e);
+    }
+    disconnected = Optional.empty();
   }
 
   private void requireLink(GroupMember member) throws IOException {
@@ -131,6 +176,10 @@ final class Rollout {
             change ->
                 report.apply(
                     change.member().address(), () -> change.member().save(change, progress)));
+    // The old value does not help if it names a file that the operator has replaced.
+    for (GroupMember replica : disconnected.stream().toList()) {
+      hasChanged |= !report.apply(replica.address(), () -> requireLink(replica));
+    }
     String why = report.reason(error);
     if (hasChanged) {
       report.record(culprit.address(), Result.FAILED, why);

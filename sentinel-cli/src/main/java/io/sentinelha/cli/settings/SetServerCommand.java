@@ -1,6 +1,7 @@
 package io.sentinelha.cli.settings;
 
 import io.sentinelha.cli.client.CommandFailedException;
+import io.sentinelha.cli.client.GroupStatus;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -9,6 +10,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -78,6 +81,15 @@ public final class SetServerCommand extends GroupChangeCommand {
       plan.destroys("this replaces the nodes' different priorities, which choose the next master");
     }
     NodeState first = nodes.get(0);
+    if (policy.isLossless()) {
+      SettingChecks.endOfLossless(name, value, nodes).ifPresent(this::refuse);
+    }
+    if (name.startsWith("tls-")
+        && first.setting("tls-replication").equals("yes")
+        && nodes.size() > 1
+        && !isForced()) {
+      planLinkTest(plan, first, policy, !oldValues.containsValue(value));
+    }
     oldValues.forEach(
         (node, old) -> {
           plan.change(new NodeChange(node, NodeChange.Edit.setting(name, value, old)));
@@ -93,6 +105,35 @@ public final class SetServerCommand extends GroupChangeCommand {
     return plan.step(
         "will set %s to '%s' (now %s) in %s"
             .formatted(name, value, list(oldValues), describe(nodes)));
+  }
+
+  /** A test that fails must not leave the master without a replica that its writes need. */
+  private static void planLinkTest(
+      Plan plan, NodeState master, GroupPolicy policy, boolean canBeUndone) {
+    long needed =
+        LongStream.concat(
+                Stream.of("min-replicas-to-write", "sync-replicas")
+                    .map(master::setting)
+                    .filter(number -> !number.isEmpty())
+                    .mapToLong(Long::parseLong),
+                policy.proxies().stream().mapToLong(GroupStatus.Proxy::waitReplicas))
+            .max()
+            .orElse(0);
+    long linked = master.connection().facts().replication().responsiveReplicas();
+    boolean hasSpare = linked > needed;
+    if (linked == 0) {
+      plan.step("warning: no new link is tested, because no replica is connected");
+    } else if (hasSpare || canBeUndone) {
+      plan.testsNewLinks()
+          .step(
+              "will test it by reconnecting one replica at a time"
+                  + (hasSpare
+                      ? ""
+                      : "; writes wait or fail meanwhile, for 15 s if the test fails"));
+    } else {
+      plan.step(
+          "warning: no new link is tested, because writes need every replica and the old value is the same");
+    }
   }
 
   /** Shows every value that is overwritten, so that the operator can put it back. */

@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
       "",
       "The rules add to the user's present ones, unless the first is 'reset'. A node saves them"
           + " to its aclfile, or else as a 'user' line. It refuses rules that would lock out"
-          + " the supervisors, the replicas or you, and asks before it deletes a password or turns a"
+          + " the supervisors, the replicas, a proxy or you, and asks before it deletes a password or turns a"
           + " user off."
     },
     footer = {

@@ -64,6 +64,21 @@ final class SettingChecks {
     return limit(canonical, value.toLowerCase(Locale.ROOT), nodes);
   }
 
+  /** Says why a lossless group could lose acknowledged writes after the change. */
+  static Optional<String> endOfLossless(String name, String value, List<NodeState> nodes) {
+    boolean endsTerms =
+        name.equals("sync-requires-term")
+            && value.equalsIgnoreCase("no")
+            && nodes.stream().anyMatch(node -> node.setting(name).equals("yes"));
+    return endsTerms
+        ? Optional.of(
+            "without "
+                + name
+                + ", a server that lost its data could confirm writes in this lossless group. First"
+                + " lower write-safety with 'sentinel set'")
+        : Optional.empty();
+  }
+
   private static Optional<String> limit(String name, String value, List<NodeState> nodes) {
     long number = value.matches("\\d{1,15}") ? Long.parseLong(value) : -1;
     long replicas = nodes.get(0).connection().facts().replication().replicas();

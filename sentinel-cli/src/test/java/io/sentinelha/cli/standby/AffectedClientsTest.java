@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 final class AffectedClientsTest {
 
   private final AffectedClients affected =
-      new AffectedClients(List.of(new GroupStatus.Proxy("p", "10.0.1.1:6380", "", 1)));
+      new AffectedClients(List.of(new GroupStatus.Proxy("p", "10.0.1.1:6380", "", 1, "proxy", 0)));
 
   private static ListedClient client(String host, String command) {
     return new ListedClient(host + ":5000", "", "N", command, "shop");
