@@ -1,21 +1,16 @@
 package io.sentinelha.cli.client;
 
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.IpLiteral;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.util.Collections;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /** What host names and addresses mean on the machine where the command runs. */
 public final class HostAddresses {
-
-  /** Matches the hosts that mean another machine on each machine. */
-  static final String LOOPBACK = "(?:127(?:\\.\\d+){3}|::1|localhost)";
-
-  private static final Pattern LOOPBACK_HOST = Pattern.compile(LOOPBACK, Pattern.CASE_INSENSITIVE);
 
   private HostAddresses() {}
 
@@ -31,7 +26,7 @@ public final class HostAddresses {
    * @param supervisor the HOST:PORT at which that supervisor was reached
    */
   public static boolean isRemoteLoopback(Endpoint reported, String supervisor) {
-    return LOOPBACK_HOST.matcher(reported.host()).matches() && isRemote(supervisor);
+    return IpLiteral.isLoopback(reported.host()) && isRemote(supervisor);
   }
 
   /** Whether HOST:PORT is on another machine. A Unix socket is on this one. */

@@ -3,6 +3,7 @@ package io.sentinelha.cli.client;
 import static java.util.stream.Collectors.joining;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.sentinelha.core.engine.IpLiteral;
 import io.sentinelha.core.status.Remedy;
 import io.sentinelha.core.status.RemedyCommands;
 import io.sentinelha.core.status.ShellCommand;
@@ -25,7 +26,7 @@ record OlderRemedies(String reported, String actual, List<String> certificates) 
   private static final Pattern NODE_WITH_TLS = Pattern.compile("redis-cli -h \\S+ -p \\d+ --tls");
 
   private static final Pattern NODE_ON_LOOPBACK =
-      Pattern.compile("(?:redis-cli -h |--node '?\\[?)" + HostAddresses.LOOPBACK + "[ :\\]]");
+      Pattern.compile("(?:redis-cli -h |--node '?\\[?)" + IpLiteral.LOOPBACK + "[ :\\]]");
 
   static boolean reachesLoopback(ShellCommand command) {
     return command.arguments().stream()

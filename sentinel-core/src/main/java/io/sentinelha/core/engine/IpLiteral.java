@@ -21,7 +21,16 @@ public final class IpLiteral {
       Pattern.compile("(?:\\p{XDigit}{1,4}(?::\\p{XDigit}{1,4}){0,7})?");
   private static final Pattern ZEROS = Pattern.compile("(?:^|:)0(?::0)+(?::|$)");
 
+  /** Matches the hosts that mean another machine on each machine. */
+  public static final String LOOPBACK = "(?:127(?:\\.\\d+){3}|::1|localhost)";
+
+  private static final Pattern LOOPBACK_HOST = Pattern.compile(LOOPBACK, Pattern.CASE_INSENSITIVE);
+
   private IpLiteral() {}
+
+  public static boolean isLoopback(String host) {
+    return LOOPBACK_HOST.matcher(host).matches();
+  }
 
   /**
    * Returns the canonical form, or empty if the text is not an address. IPv6 is written as by

@@ -155,7 +155,22 @@ final class FaultFindings {
         FindingCode.OUTAGE.causedBy(
             cause,
             down + " and cannot be failed over: " + cause.text(),
-            "bring the master back with its data, or "));
+            ifAllHaveMoved() + "bring the master back with its data, or "));
+  }
+
+  /** The supervisors learn addresses only from nodes that they reach. */
+  private String ifAllHaveMoved() {
+    boolean isAnyReached =
+        master.nodes().anyMatch(node -> !node.isDown() || node.isRunning(now))
+            || master.peers().stream()
+                .anyMatch(
+                    peer ->
+                        peer.isDown() ? isRunningUnreached(peer, now) : !peer.saysPrimaryIsDown());
+    return isAnyReached || master.replicas().isEmpty()
+        ? ""
+        : "if the servers run at new addresses, send the master's to each replica with REPLICAOF,"
+            + " stop all supervisors, put it into their 'sentinel monitor' lines, and start them."
+            + " Otherwise ";
   }
 
   private Remedy explain(String text) {

@@ -2,6 +2,7 @@ package io.sentinelha.core.status.health;
 
 import io.sentinelha.core.engine.Eligibility;
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.IpLiteral;
 import io.sentinelha.core.engine.LeftAlone;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
@@ -164,12 +165,16 @@ final class ReplicaFindings {
                   "keep it running, and write nothing to it. To make the node with the most data the head: ")
               .then(facts.commands().sentinel("failover")));
     }
+    Optional<String> loopback = loopbackAdvice(at, master);
     Remedy discard =
         Remedy.of("to erase its data and make it a replica: ").then(replicaOf(facts, at, master));
     Finding.Severity severity = Finding.Severity.WARNING;
     if (SecondMasters.includes(facts.confirmations(), replica)) {
       severity = Finding.Severity.CRITICAL;
       text += "; it takes writes besides the master";
+    }
+    if (loopback.isPresent()) {
+      return FindingCode.LEFT_ALONE.of(severity, text, loopback.get());
     }
     return reason == LeftAlone.UNRELATED
         ? FindingCode.LEFT_ALONE.warning(
@@ -188,6 +193,17 @@ final class ReplicaFindings {
     return node.keys().isPresent()
         ? Long.toString(node.keys().getAsLong())
         : "an unknown number of";
+  }
+
+  /** Present if a REPLICAOF with the master's address could make the node a replica of itself. */
+  private static Optional<String> loopbackAdvice(Endpoint node, Endpoint master) {
+    if (!IpLiteral.isLoopback(master.host()) || IpLiteral.isLoopback(node.host())) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        ("the master is monitored as %s, which on another machine means that machine. Put an address"
+                + " that %s can reach into the 'sentinel monitor' line, and restart the supervisor")
+            .formatted(master.host(), node));
   }
 
   private static ShellCommand replicaOf(MasterFacts facts, Endpoint node, Endpoint master) {
@@ -217,6 +233,10 @@ final class ReplicaFindings {
           "wait, and send it no REPLICAOF. A majority of the supervisors attaches it when the master has every acknowledged write");
     }
     Endpoint to = master.address();
+    Optional<String> loopback = loopbackAdvice(replica.address(), to);
+    if (loopback.isPresent() && !replica.isLoading()) {
+      return FindingCode.REPLICA_UNLINKED.warning(text, loopback.get());
+    }
     if (replica.follows().filter(other -> !other.equals(to)).isPresent()) {
 
       return FindingCode.REPLICA_UNLINKED.warning(

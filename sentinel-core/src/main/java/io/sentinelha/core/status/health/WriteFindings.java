@@ -147,17 +147,13 @@ record WriteFindings(
     if (!isInGroup) {
       text += ", which the supervisors do not manage";
       remedy =
-          "if that is this group's master, name it in the 'sentinel monitor' line of every"
-              + " supervisor, and restart them. If it is the source of an import, wait until the"
-              + " copy is complete, and run";
-    }
-    if (StockLosslessFindings.awaitsRole(master, node)) {
-      return Optional.of(
-          FindingCode.MASTER_IS_REPLICA
-              .critical(
-                  "the master has no role yet, and takes no write",
-                  "start the servers and supervisors that are down, and send no REPLICAOF: the supervisors promote a server that has every acknowledged write")
-              .from(node.reportedRoleSince()));
+          "send ROLE to "
+              + other
+              + ". If it is a master, and this group's, name it in the 'sentinel monitor' line of"
+              + " every supervisor, and restart them. If no server is a master, as when they"
+              + " replicate in a circle, name the one with the newest data there. If "
+              + node.address()
+              + " is that one, or has completed an import, run";
     }
     if (!isInGroup && master.settings().standbyLink().isPresent()) {
       return Optional.of(

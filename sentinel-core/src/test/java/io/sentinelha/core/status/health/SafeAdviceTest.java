@@ -4,6 +4,7 @@ import static io.sentinelha.core.status.health.GroupOfThree.FIRST;
 import static io.sentinelha.core.status.health.GroupOfThree.MASTER;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.machine.EngineFixture;
@@ -33,6 +34,48 @@ final class SafeAdviceTest {
 
     assertThat(cause.text()).contains("has not answered this supervisor");
     assertThat(cause.remedy()).contains("sentinel monitor").doesNotContain("quorum");
+  }
+
+  @Test
+  void aReplicaOnAnotherMachineIsNotPointedAtLoopback() {
+    Endpoint master = new Endpoint("127.0.0.1", 6379);
+    EngineFixture engine = new EngineFixture(EngineFixture.state(master));
+    engine.connect(master);
+    engine.answerInfo(master, "role:master\r\nslave0:ip=10.0.0.2,port=6379,state=online");
+    engine.connect(FIRST);
+    engine.answerInfo(
+        FIRST, "role:slave\r\nmaster_host:10.0.0.1\r\nmaster_port:6379\r\nmaster_link_status:up");
+    MasterFacts facts =
+        new MasterFacts(engine.view(), engine.master(), engine.now(), Observations.NONE);
+
+    assertThat(ReplicaFindings.of(facts, engine.master().replicas().get(0)).orElseThrow().remedy())
+        .contains("'sentinel monitor' line")
+        .doesNotContain("REPLICAOF");
+  }
+
+  @Test
+  void serversInACircleDoNotReferToEachOther() {
+    Finding cause =
+        cause(
+            new GroupOfThree("none")
+                .with(
+                    MASTER,
+                    "role:slave master_host:10.0.0.9 master_port:6379 master_link_status:down")
+                .facts());
+
+    assertThat(cause.remedy())
+        .startsWith("send ROLE to 10.0.0.9:6379")
+        .contains("circle")
+        .endsWith("REPLICAOF NO ONE");
+  }
+
+  @Test
+  void aGroupWithoutAnyReachableNodeMayHaveMoved() {
+    GroupOfThree group =
+        new GroupOfThree("none").without(FIRST).without(GroupOfThree.SECOND).without(MASTER);
+    group.engine.advance(60_000);
+
+    assertThat(cause(group.facts()).remedy()).contains("new addresses", "'sentinel monitor'");
   }
 
   @Test
