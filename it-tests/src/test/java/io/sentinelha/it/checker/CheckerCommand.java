@@ -24,7 +24,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.ExecutionException;
-import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -52,7 +51,8 @@ public final class CheckerCommand {
     PARTITION,
     STALE_REPLICA,
     HIDDEN_MASTER,
-    MEMBER_FAULTS
+    MEMBER_FAULTS,
+    LOST_DATA
   }
 
   enum ServerKind {
@@ -101,7 +101,7 @@ public final class CheckerCommand {
               names = "--schedule",
               defaultValue = "random",
               description =
-                  "random, split-brain, partition, stale-replica, hidden-master or member-faults.")
+                  "random, split-brain, partition, stale-replica, hidden-master, member-faults or lost-data.")
           ScheduleName name,
       @Option(
               names = "--minutes",
@@ -118,6 +118,7 @@ public final class CheckerCommand {
               names = "--proxies",
               description = "Test redis-server behind proxies with --wait-replicas 1.")
           boolean proxies,
+      @Mixin ProxiedOptions proxied,
       @Option(names = "--down-after", defaultValue = "1000", description = "In milliseconds.")
           int downAfter,
       @Option(
@@ -130,8 +131,18 @@ public final class CheckerCommand {
         minutes > 0 && downAfter > 0 && failoverTimeout > 0,
         "--minutes, --down-after and --failover-timeout must be positive");
     requireUsage(
-        Stream.of(redis, guarded, proxies).filter(given -> given).count() <= 1,
-        "choose one of --redis, --guarded and --proxies");
+        !redis || !(guarded || proxies), "--redis cannot be combined with --guarded or --proxies");
+    requireUsage(
+        proxies
+            || !(name == ScheduleName.LOST_DATA
+                || proxied.usesInit
+                || proxied.keepsRoles
+                || !proxied.server.equals("redis-server")),
+        "--schedule lost-data, --server, --init and --saved-roles need --proxies");
+    requireUsage(
+        !proxied.usesInit || !(guarded || proxied.keepsRoles),
+        "--init cannot be combined with --guarded or --saved-roles");
+    requireUsage(proxied.clientMillis > 0, "--client-interval must be positive");
     requireUsage(
         !proxies || level == ConsistencyLevel.LOSSLESS,
         "--proxies cannot be combined with --level " + level.configValue());
@@ -141,13 +152,18 @@ public final class CheckerCommand {
     Implementation ours = guarded ? new SupervisedRedis(launcher, "guarded") : release(launcher);
     Implementation direct = redis ? new StockRedis() : ours;
     Duration length = Duration.ofMillis((long) (minutes * 60_000));
+    ScratchDirectory scratch = ScratchDirectory.create();
     GroupSpec spec =
         new GroupSpec(
-            proxies ? new ProxiedRedis(launcher) : direct,
+            proxies
+                ? new ProxiedRedis(launcher, proxied.server, guarded ? "guarded" : "lossless")
+                : direct,
             level,
             Duration.ofMillis(downAfter),
             Duration.ofMillis(failoverTimeout),
-            Deployment.PLAIN);
+            proxies
+                ? proxied.deployment(launcher, scratch.directory(), guarded)
+                : Deployment.PLAIN);
     FaultSchedule schedule =
         switch (name) {
           case RANDOM -> FaultInjector.randomSchedule(seed, length);
@@ -156,6 +172,7 @@ public final class CheckerCommand {
           case STALE_REPLICA -> ScriptedSchedules::staleReplica;
           case HIDDEN_MASTER -> ScriptedSchedules::hiddenMaster;
           case MEMBER_FAULTS -> ScriptedSchedules::memberFaults;
+          case LOST_DATA -> new LostDataSchedule(seed, length);
         };
     String title =
         "%s, %s, %s"
@@ -167,7 +184,7 @@ public final class CheckerCommand {
     // timeouts.
     Duration recoveryLimit =
         proxies || guarded ? CheckerRun.STUCK_TIMEOUT : spec.downAfter().plus(RECOVERY_ALLOWANCE);
-    return check(title, spec, schedule, recoveryLimit) ? 0 : 1;
+    return check(title, spec, schedule, recoveryLimit, scratch) ? 0 : 1;
   }
 
   @Command(

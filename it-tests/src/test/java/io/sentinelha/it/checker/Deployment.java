@@ -2,8 +2,10 @@ package io.sentinelha.it.checker;
 
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
+import javax.net.ssl.SSLSocketFactory;
 
 /** How a group is configured and reached, whichever programs it runs. */
 interface Deployment {
@@ -23,9 +25,42 @@ interface Deployment {
     return current;
   }
 
+  /** A process's whole configuration, given the one that the checker would write. */
+  default List<String> configuration(GroupProcess process, List<String> usual) throws IOException {
+    return usual;
+  }
+
+  /** The command for every start of a server but its first. */
+  default List<String> restartCommand(GroupProcess server, List<String> first) throws IOException {
+    return first;
+  }
+
+  /** Whether each supervisor runs on a server's machine. */
+  default boolean sharesMachines() {
+    return false;
+  }
+
   /** Opens a connection that may run every command. */
   default RespClient connect(String host, int port) throws IOException {
     return new RespClient(host, port, CONNECT_MILLIS);
+  }
+
+  default RespClient connectAsAdmin(
+      SSLSocketFactory sockets, String host, int port, String password) throws IOException {
+    Socket plain = RespClient.connect(host, port, CONNECT_MILLIS);
+    try {
+      plain.setSoTimeout(replyMillis());
+      RespClient client = new RespClient(sockets.createSocket(plain, host, port, true));
+      client.send("AUTH", "admin", password);
+      String reply = RespClient.text(client.receive(replyMillis()));
+      if (!reply.equals("OK")) {
+        throw new IOException(host + ":" + port + " refused the login: " + reply);
+      }
+      return client;
+    } catch (IOException e) {
+      plain.close();
+      throw e;
+    }
   }
 
   /** How long a client waits for a reply before it reconnects. */

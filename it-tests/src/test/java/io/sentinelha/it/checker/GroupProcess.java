@@ -59,6 +59,7 @@ final class GroupProcess {
 
   private boolean paused;
   private boolean closed;
+  private boolean hasRun;
 
   GroupProcess(
       NamespaceNetwork network,
@@ -173,7 +174,7 @@ final class GroupProcess {
       lines.addAll(List.of("dir \"" + directory + "\"", "protected-mode no"));
     }
     lines.addAll(directives);
-    Files.write(conf(), lines);
+    Files.write(conf(), deployment.configuration(this, lines));
   }
 
   /** Adds a line to its configuration, for the next start. */
@@ -204,7 +205,7 @@ final class GroupProcess {
     return RespClient.info(call("INFO")).getOrDefault(field, "");
   }
 
-  private Path conf() {
+  Path conf() {
     return directory.resolve(name + ".conf");
   }
 
@@ -220,6 +221,10 @@ final class GroupProcess {
             case SUPERVISOR -> implementation.supervisorCommand(conf());
             case PROXY -> implementation.proxyCommand(conf());
           };
+      if (hasRun && kind == Kind.SERVER) {
+        command = deployment.restartCommand(this, command);
+      }
+      hasRun = true;
       process = network.start(host, command, directory, name, port());
     }
   }

@@ -73,7 +73,22 @@ sealed interface Implementation {
   }
 
   /** redis-server behind proxies that wait for one replica, as the durability page sets it up. */
-  record ProxiedRedis(Path launcher) implements Implementation {
+  record ProxiedRedis(Path launcher, String server, String writeSafety) implements Implementation {
+
+    ProxiedRedis(Path launcher) {
+      this(launcher, "redis-server", "lossless");
+    }
+
+    @Override
+    public List<String> serverCommand(Path conf) {
+      return List.of(server, conf.toString());
+    }
+
+    @Override
+    public List<String> supervisorDirectives(ConsistencyLevel level) {
+      return new SupervisedRedis(launcher, writeSafety).supervisorDirectives(level);
+    }
+
     @Override
     public List<String> supervisorCommand(Path conf) {
       return new SentinelHa(launcher).supervisorCommand(conf);

@@ -63,8 +63,9 @@ final class NamespaceGroup implements AutoCloseable {
     network.open();
     for (int i = 0; i < SIZE; i++) {
       servers.add(new GroupProcess(network, network.addHost(), Kind.SERVER, i, directory, spec));
-      supervisors.add(
-          new GroupProcess(network, network.addHost(), Kind.SUPERVISOR, i, directory, spec));
+      NamespaceNetwork.Host host =
+          spec.deployment().sharesMachines() ? servers.get(i).host() : network.addHost();
+      supervisors.add(new GroupProcess(network, host, Kind.SUPERVISOR, i, directory, spec));
     }
     for (int i = SIZE; i < serverCount; i++) {
       servers.add(new GroupProcess(network, network.addHost(), Kind.SERVER, i, directory, spec));

@@ -18,7 +18,7 @@ import java.util.Set;
  */
 final class PacketFilter {
 
-  private final Map<GroupProcess, Set<String>> rulesByReceiver = new LinkedHashMap<>();
+  private final Map<String, Set<String>> rulesByNamespace = new LinkedHashMap<>();
 
   /** Drops all packets between two sides. */
   void partition(Collection<GroupProcess> one, Collection<GroupProcess> other)
@@ -43,9 +43,9 @@ final class PacketFilter {
   }
 
   void clear() throws IOException, InterruptedException {
-    rulesByReceiver.values().forEach(Set::clear);
+    rulesByNamespace.values().forEach(Set::clear);
     install();
-    rulesByReceiver.clear();
+    rulesByNamespace.clear();
   }
 
   private void addRules(
@@ -53,8 +53,8 @@ final class PacketFilter {
     for (GroupProcess receiver : to) {
       String match = listeningPortOnly ? " -p tcp --dport " + receiver.port() : "";
       for (GroupProcess sender : from) {
-        rulesByReceiver
-            .computeIfAbsent(receiver, unused -> new LinkedHashSet<>())
+        rulesByNamespace
+            .computeIfAbsent(receiver.namespace(), unused -> new LinkedHashSet<>())
             .add("-A INPUT -i eth0 -s " + sender.address() + match + " -j DROP\n");
       }
     }
@@ -65,10 +65,9 @@ final class PacketFilter {
    */
   private void install() throws IOException, InterruptedException {
     List<Process> commands = new ArrayList<>();
-    for (Map.Entry<GroupProcess, Set<String>> entry : rulesByReceiver.entrySet()) {
+    for (Map.Entry<String, Set<String>> entry : rulesByNamespace.entrySet()) {
       Process command =
-          new ProcessBuilder(
-                  "ip", "netns", "exec", entry.getKey().namespace(), "iptables-restore", "--wait")
+          new ProcessBuilder("ip", "netns", "exec", entry.getKey(), "iptables-restore", "--wait")
               .redirectErrorStream(true)
               .start();
       try (OutputStream in = command.getOutputStream()) {

@@ -7,7 +7,6 @@ import io.sentinelha.it.checker.GroupProcess.Kind;
 import io.sentinelha.resp.client.RespClient;
 import io.sentinelha.testkit.TestAuthority;
 import java.io.IOException;
-import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -124,20 +123,7 @@ final class SecuredCluster implements Deployment {
 
   @Override
   public RespClient connect(String host, int port) throws IOException {
-    Socket plain = RespClient.connect(host, port, CONNECT_MILLIS);
-    try {
-      plain.setSoTimeout(replyMillis());
-      RespClient client = new RespClient(sockets.createSocket(plain, host, port, true));
-      client.send("AUTH", "admin", "ADMIN_PASSWORD");
-      String reply = RespClient.text(client.receive(replyMillis()));
-      if (!reply.equals("OK")) {
-        throw new IOException(host + ":" + port + " refused the login: " + reply);
-      }
-      return client;
-    } catch (IOException e) {
-      plain.close();
-      throw e;
-    }
+    return connectAsAdmin(sockets, host, port, "ADMIN_PASSWORD");
   }
 
   /** On a busy machine, the handshakes of impatient clients would overload the group. */

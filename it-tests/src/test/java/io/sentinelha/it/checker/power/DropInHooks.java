@@ -4,9 +4,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The launcher's arguments for the two hooks, as shell text from the drop-in of {@code init}. */
-record DropInHooks(String start, String stop) {
+public record DropInHooks(String start, String stop) {
 
-  static DropInHooks parse(String dropIn) {
+  public static DropInHooks parse(String dropIn) {
     String commands = dropIn.replaceAll("(?m)^#.*$", "").replace("\\\n", " ").replace("$$", "$");
     return new DropInHooks(find(commands, "hook start"), find(commands, "hook stop"));
   }
