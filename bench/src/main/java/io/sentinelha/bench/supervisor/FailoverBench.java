@@ -5,11 +5,15 @@ import io.sentinelha.bench.support.Report;
 import io.sentinelha.bench.support.RoundResult;
 import io.sentinelha.bench.support.Series;
 import io.sentinelha.bench.support.SummaryStatistics;
+import io.sentinelha.group.Await;
 import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.SentinelWriter;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,6 +39,8 @@ public final class FailoverBench implements Callable<Integer> {
 
   private enum Fault {
     KILL9,
+    /** SIGKILL, and an immediate start from the append-only file. */
+    RESTART,
     STOP
   }
 
@@ -54,6 +60,12 @@ public final class FailoverBench implements Callable<Integer> {
       defaultValue = "0",
       description = "Emulated masters that our supervisors monitor as well; for one contender.")
   private int idleMasters;
+
+  @Option(
+      names = "--start-without-role",
+      description =
+          "Restart a killed master as a replica of no server, as Redis needs at lossless.")
+  private boolean startsWithoutRole;
 
   @Override
   public Integer call() throws IOException, InterruptedException {
@@ -126,6 +138,9 @@ public final class FailoverBench implements Callable<Integer> {
     }
 
     Round run(int number) throws IOException, InterruptedException {
+      if (fault == Fault.RESTART) {
+        keepAppendOnlyFile(group.primary());
+      }
       List<Integer> ports = group.supervisors().stream().map(s -> s.port).toList();
       try (SentinelWriter writer = new SentinelWriter(ports, "round" + number, 0)) {
         // Inject the fault at a random phase of the ping cycle.
@@ -137,6 +152,15 @@ public final class FailoverBench implements Callable<Integer> {
     private Round measure(SentinelWriter writer) throws IOException, InterruptedException {
       ServerProcess failing = group.primary();
       long epoch = configEpoch();
+      if (startsWithoutRole && fault != Fault.STOP) {
+        Files.writeString(
+            Path.of(info(failing, "config_file")),
+            "\nreplicaof 127.0.0.1 0\n",
+            StandardOpenOption.APPEND);
+      }
+      if (fault == Fault.RESTART) {
+        return measureRestart(failing, writer, epoch);
+      }
       long start = System.nanoTime();
       if (fault == Fault.KILL9) {
         failing.killNow();
@@ -148,6 +172,48 @@ public final class FailoverBench implements Callable<Integer> {
       long epochs = configEpoch() - epoch;
       double rejoined = seen.newMaster > 0 ? rejoin(failing, seen.newMaster) : -1;
       return new Round(seen.first, seen.all, seen.write, rejoined, lost, epochs);
+    }
+
+    /** Writes may resume on the same server, so the supervisors' answers are not timed. */
+    private Round measureRestart(ServerProcess failing, SentinelWriter writer, long epoch)
+        throws IOException, InterruptedException {
+      long start = System.nanoTime();
+      failing.kill();
+      int before = writer.count() + 1; // One reply of the killed process may still be unread.
+      failing.restart();
+      Await.until(
+          "writes resume", groups.downAfterMillis() + 60_000, () -> writer.count() > before);
+      SentinelWriter.Acknowledged first = writer.acknowledged().get(before);
+      group.primaryIs(first.port());
+      boolean isBack =
+          first.port() == failing.port || OldMasterRejoin.awaitRejoin(failing.port, first.port());
+      double rejoined = isBack ? SummaryStatistics.millis(start, System.nanoTime()) : -1;
+      return new Round(
+          0,
+          0,
+          SummaryStatistics.millis(start, first.nanos()),
+          rejoined,
+          writer.missingOn(first.port()).size(),
+          configEpoch() - epoch);
+    }
+
+    private void keepAppendOnlyFile(ServerProcess server) throws IOException {
+      try (RespClient client = group.serverAt(server.port)) {
+        client.call("CONFIG", "SET", "appendonly", "yes");
+        client.call("CONFIG", "REWRITE");
+      }
+      Await.until(
+          "the append-only file is written",
+          60_000,
+          () ->
+              info(server, "aof_rewrite_scheduled").equals("0")
+                  && info(server, "aof_rewrite_in_progress").equals("0"));
+    }
+
+    private String info(ServerProcess server, String field) throws IOException {
+      try (RespClient client = group.serverAt(server.port)) {
+        return RespClient.info(client.call("INFO")).getOrDefault(field, "");
+      }
     }
 
     private long configEpoch() throws IOException {
@@ -230,7 +296,9 @@ public final class FailoverBench implements Callable<Integer> {
     groups.printTitle(contender, all, fault + ", down-after " + downAfter + " ms");
     Report.row("fault to first write", done.summary(Round::firstWrite));
     Report.row("the same minus down-after", done.summary(r -> r.firstWrite - downAfter));
-    Report.row("fault to all supervisors", done.summary(Round::allTold));
+    if (fault != Fault.RESTART) {
+      Report.row("fault to all supervisors", done.summary(Round::allTold));
+    }
     Report.row(
         "return to replica again", back.size() == 0 ? "never" : back.summary(Round::rejoined));
     Report.row("never rejoined", all.size() - back.size());

@@ -100,7 +100,8 @@ final class GroupHarness {
   @Option(
       names = "--write-safety",
       paramLabel = "LEVEL",
-      description = "For our supervisors and the baseline's; lossless needs --data bundled.")
+      description =
+          "For our supervisors and the baseline's; lossless keeps every write only with --data bundled.")
   private Optional<String> writeSafety = Optional.empty();
 
   @Option(
