@@ -2,11 +2,18 @@ package io.sentinelha.core.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.EngineReply;
+import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.lifecycle.NodeAddress;
+import io.sentinelha.core.lifecycle.NodeAnswer;
+import io.sentinelha.core.lifecycle.NodeFiles;
+import io.sentinelha.core.lifecycle.NodeStart;
 import io.sentinelha.core.sim.SimulatedDataServer.StartupData;
 import io.sentinelha.core.sim.run.RunOutcome;
 import io.sentinelha.core.status.HealthReport;
 import io.sentinelha.core.status.report.StatusJson;
+import io.sentinelha.core.whatif.Confirmations;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -26,15 +33,37 @@ final class StockRestartTest {
   private void start(String persistence) {
     for (SimulatedDataServer server : world.servers()) {
       server.isAlwaysRedis = true;
-      server.startsWithoutRole = true;
+
       server.isAppendOnly = !persistence.equals("snapshot");
       server.syncsEveryWrite = persistence.equals("always");
     }
     world.runUntil("all supervisors know the group", world::isDiscoveryComplete, 15_000);
+    world
+        .servers()
+        .forEach(
+            server ->
+                server.startsWithoutRole = startRole(server.address) == NodeAnswer.Kind.UNASSIGNED);
     for (int i = 0; i < 10; i++) {
       group.writes.writeUntilAcknowledged(first);
     }
     world.scheduler.runUntil(16_000); // The servers have just saved, and do so every 5 s.
+  }
+
+  private NodeAnswer.Kind startRole(Endpoint server) {
+    SimulatedSupervisor asked = world.supervisor(1);
+    Confirmations known =
+        new Confirmations(
+            asked.master(SimulationRun.MASTER), Confirmations.Evidence.NONE, asked.localNow());
+    return new NodeStart(known, new NodeAddress(server), NodeFiles.NONE, Optional.empty(), 0)
+        .answer()
+        .kind();
+  }
+
+  private void writeEverywhere(long millis) {
+    for (long left = millis; left > 0; left -= 100) {
+      world.servers().forEach(group.writes::write);
+      world.run(100);
+    }
   }
 
   private static void restart(SimulatedDataServer server, StartupData with) {
@@ -121,7 +150,9 @@ final class StockRestartTest {
   @Test
   void aCompleteFileIsPreferredToAWitnessThatMayLag() {
     start("always");
+    first.refusesInfo = true; // Its offset would show that the witness lags.
     group.writeWithout(first, third);
+    first.refusesInfo = false;
     restart(first, StartupData.DATA);
     restart(second, StartupData.DATA);
 
@@ -174,6 +205,106 @@ final class StockRestartTest {
     group.awaitEvent("+failover-unsafe");
     group.writes.writeUntilAcknowledged(second);
     group.writes.assertAllAreOn(second);
+  }
+
+  @Test
+  void anUnknownServerStartsAsAReplicaSoThatItIsDiscovered() {
+    start("everysec");
+
+    assertThat(startRole(new Endpoint("10.0.0.9", 6379))).isEqualTo(NodeAnswer.Kind.REPLICA);
+  }
+
+  @Test
+  void aMasterThatOnlyItsLeaderKnowsGetsNoReplica() {
+    start("everysec");
+    world.isolate(first);
+    SimulatedSupervisor leader = group.awaitEvent("+selected-slave");
+    world.supervisors().stream().filter(peer -> peer != leader).forEach(world::isolate);
+    writeEverywhere(15_000);
+    leader.powerOff();
+    world.supervisors().forEach(supervisor -> world.network.restore(supervisor, first));
+    world.run(10_000);
+    world.network.heal();
+    writeEverywhere(15_000);
+
+    group.assertRecovers();
+  }
+
+  @Test
+  void aLeaderWhosePeersHaveVotedAgainAttachesNoReplica() {
+    start("everysec");
+    first.kill();
+    SimulatedSupervisor leader = group.awaitEvent("+selected-slave");
+    world.supervisors().stream()
+        .filter(peer -> peer != leader)
+        .forEach(
+            peer ->
+                peer.ask(
+                    id ->
+                        new Event.IsDownAsked(
+                            id,
+                            first.address.host(),
+                            first.address.port(),
+                            9,
+                            "f".repeat(40),
+                            0,
+                            false),
+                    reply -> {}));
+
+    group.writes.assertNoneIsAcknowledgedFor(700);
+    assertThat(group.events()).contains("+switch-master");
+    group.assertRecovers();
+  }
+
+  @Test
+  void aMasterConfirmsNothingWhenThePauseOfASwitchoverExpires() {
+    start("everysec");
+    world
+        .supervisor(1)
+        .ask(
+            id ->
+                new Event.Switchover(id, SimulationRun.MASTER, Optional.of(second.address), 5_000),
+            reply -> {});
+    group.awaitEvent("+selected-slave");
+    for (SimulatedSupervisor supervisor : world.supervisors()) {
+      world.network.cut(supervisor, first);
+      world.network.cut(supervisor, third);
+    }
+    writeEverywhere(10_000);
+
+    group.assertRecovers();
+  }
+
+  @Test
+  void aNewSupervisorDoesNotTakeTwoServersForTheWholeGroup() {
+    start("everysec");
+    group.switchOver(Optional.of(second));
+    world.run(3_000);
+    group.writeWithout(second, first);
+    second.kill();
+    SimulatedSupervisor added = world.addSupervisor(LosslessGroup.SETTINGS);
+    world.isolate(third);
+    world.begin(added);
+    world.run(60_000);
+
+    assertThat(added.notices).anyMatch(notice -> notice.event().equals("+elected-leader"));
+    assertThat(first.isMaster()).isFalse();
+    group.assertRecovers();
+  }
+
+  @Test
+  void aFormerMastersUnconfirmedWritesDoNotOutrankItsSuccessors() {
+    start("everysec");
+    world.isolate(first);
+    for (int i = 0; i < 500; i++) {
+      group.writes.write(first);
+    }
+    world.run(5_000);
+    SimulatedDataServer successor = second.isMaster() ? second : third;
+    group.writes.writeUntilAcknowledged(successor);
+    restart(successor, StartupData.EMPTY);
+
+    group.assertRecovers();
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.sentinelha.core.engine.failover;
 
+import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover.Selecting;
@@ -61,6 +62,18 @@ final class FencedSelectionStrategy extends RedisSelectionStrategy {
               () -> super.replace(stage));
     } else {
       new FailoverAbort(ctx, master).abortAsUnsafe(quorum.obstacle(ctx));
+    }
+  }
+
+  @Override
+  public void keep(Selecting stage) {
+    if (master.isDown()) {
+      new FailoverAbort(ctx, master)
+          .abort(EventName.ABORT_MASTER_TIMEOUT, "the master went down during its re-election");
+      master.electionTimer.blocked();
+      ctx.wakeAt(ctx.now);
+    } else {
+      super.keep(stage);
     }
   }
 

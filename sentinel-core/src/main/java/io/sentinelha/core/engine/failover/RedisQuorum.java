@@ -23,7 +23,7 @@ record RedisQuorum(MonitoredMaster master, List<DataNode> stopped) {
 
   /** Whether this server has every confirmed write that still exists. */
   boolean allows(DataNode candidate) {
-    if (!stopped.contains(candidate) || master.replicas().isEmpty()) {
+    if (!stopped.contains(candidate) || !knowsServers()) {
       return false;
     }
     RedisRanks ranks = new RedisRanks(master);
@@ -46,7 +46,7 @@ record RedisQuorum(MonitoredMaster master, List<DataNode> stopped) {
   /** Whether the master may go on from its file, if no witness can be promoted. */
   boolean allowsMastersFile() {
     return hasAllServers()
-        && !master.replicas().isEmpty()
+        && knowsServers()
         && new RedisRecovery(master).hasCompleteFile(master.node());
   }
 
@@ -63,6 +63,11 @@ record RedisQuorum(MonitoredMaster master, List<DataNode> stopped) {
             .anyMatch(n -> !new RedisRanks(master).covers(source, n));
   }
 
+  /** A supervisor on a rebuilt machine would otherwise take a part of the group for all of it. */
+  private boolean knowsServers() {
+    return master.hasReplicaList && !master.replicas().isEmpty();
+  }
+
   private boolean hasAllServers() {
     return stopped.size() == master.nodes().size();
   }
@@ -73,6 +78,9 @@ record RedisQuorum(MonitoredMaster master, List<DataNode> stopped) {
 
   /** Why no server is promoted. */
   String obstacle(EngineContext ctx) {
+    if (!knowsServers()) {
+      return "this supervisor has never seen the master's replicas, so another one must lead";
+    }
     List<DataNode> complete = stopped.stream().filter(this::allows).toList();
     if (!complete.isEmpty()) {
       return "only "

@@ -39,6 +39,7 @@ record RedisRanks(MonitoredMaster master) {
       return isFurtherIn(master.node().restartTracker.before(), one, other);
     }
     return lastReport()
+        .or(() -> master.lastReport.filter(last -> spans(last.data(), one, other)))
         .filter(last -> !mayHaveLaterHistory(other, last) && isFurtherIn(last.data(), one, other))
         .isPresent();
   }
@@ -56,6 +57,16 @@ record RedisRanks(MonitoredMaster master) {
   private boolean mayHaveLaterHistory(DataNode node, MasterReport last) {
     return (node == master.node() || node.info().linkedUntil() >= last.receivedAt())
         && node.data().history().filter(own -> !last.data().hasId(own.id())).isPresent();
+  }
+
+  /**
+   * Once a master has had a replica, what it inherited from its predecessor holds in all later
+   * epochs.
+   */
+  private static boolean spans(NodeData history, DataNode successor, DataNode predecessor) {
+    return successor.info().linkedUntil() != EngineTime.NEVER
+        && successor.data().hasIdOf(history)
+        && predecessor.data().continuesIn(history);
   }
 
   Optional<MasterReport> lastReport() {

@@ -95,6 +95,12 @@ public final class MonitoredMaster extends Schedulable {
   /** When the master was last re-elected. */
   public long reelectedAt = EngineTime.NEVER;
 
+  /**
+   * Whether its replicas are known from a file or a master's INFO. Hellos reveal only former
+   * masters.
+   */
+  public boolean hasReplicaList;
+
   /** By the sender's id. */
   public final Map<String, IgnoredHello> ignoredHellos = new LinkedHashMap<>();
 
@@ -133,6 +139,7 @@ public final class MonitoredMaster extends Schedulable {
     this.name = from.name();
     this.removals = new RemovalLog(from.removals());
     this.rememberedView = from.view();
+    this.hasReplicaList = !from.replicas().isEmpty();
     this.mode = new ModeState(from.role());
     this.group = new GroupHandle(id, from);
     this.configEpoch = from.configEpoch();
