@@ -87,6 +87,7 @@ public final class StandbyLink {
 
   private SourceSurvey survey;
   private Optional<Refusal> refusal = Optional.empty();
+  private Optional<SyncVerdict.Refused> divergence = Optional.empty();
   private long completeAt = -1;
   private long surveyedAt = -IDLE_SURVEY_MILLIS;
   private boolean isSurveying;
@@ -252,6 +253,7 @@ public final class StandbyLink {
     } else if (verdict == SyncVerdict.Refused.OLD_SURVEY) {
       awaitingSurvey.add(() -> decide(session, position, askedAt));
     } else if (verdict instanceof SyncVerdict.Refused refused && refused.isDiverged()) {
+      divergence = Optional.of(refused);
       refuse(session, State.DIVERGED, refused.text());
     } else if (verdict instanceof SyncVerdict.Refused refused) {
       String problem = survey.facts().problem();
@@ -296,6 +298,7 @@ public final class StandbyLink {
 
   void onRelaying(String server, boolean isFullSync) {
     refusal = Optional.empty();
+    divergence = Optional.empty();
     admission.onAccepted(server);
     log.info(
         "The link of {} began a {} sync from {}", name, isFullSync ? "full" : "partial", server);
@@ -314,6 +317,7 @@ public final class StandbyLink {
     fields.putAll(health.fields());
     fields.putAll(watcher.traits.fields());
     fields.putAll(FailoverBound.report(successors()));
+    divergence.ifPresent(why -> fields.putAll(why.fields()));
     fields.putAll(Generations.report(survey.published()));
     master().ifPresent(master -> fields.putAll(DiscardConsent.report(master.state())));
     return fields;

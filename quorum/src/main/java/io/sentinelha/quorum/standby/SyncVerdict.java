@@ -1,6 +1,7 @@
 package io.sentinelha.quorum.standby;
 
 import io.sentinelha.quorum.view.Position;
+import java.util.Map;
 
 /** Whether the head may replicate from the source now. */
 public sealed interface SyncVerdict permits SyncVerdict.Allowed, SyncVerdict.Refused {
@@ -43,6 +44,8 @@ public sealed interface SyncVerdict permits SyncVerdict.Allowed, SyncVerdict.Ref
         true, "the source has restarted or was replaced since 'follow --discard' showed its data"),
     OLDER(true, "the source has lost writes that the standby has, and no failover explains that");
 
+    private static final String DOUBT = "link-cannot-tell";
+
     private final boolean isDiverged;
     private final String text;
 
@@ -54,6 +57,15 @@ public sealed interface SyncVerdict permits SyncVerdict.Allowed, SyncVerdict.Ref
     /** Whether an operator must decide. */
     public boolean isDiverged() {
       return isDiverged;
+    }
+
+    /** The field with which a link reports whether it refuses only because it cannot tell. */
+    public Map<String, String> fields() {
+      return Map.of(DOUBT, this == OLDER || this == STOPPED ? "0" : "1");
+    }
+
+    public static boolean isDoubtIn(Map<String, String> report) {
+      return "1".equals(report.get(DOUBT));
     }
 
     public String text() {

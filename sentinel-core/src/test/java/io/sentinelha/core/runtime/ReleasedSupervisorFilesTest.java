@@ -8,11 +8,16 @@ import io.sentinelha.core.config.ConfigFileStateStore;
 import io.sentinelha.core.config.ConfigSource;
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.SavedRole;
 import io.sentinelha.core.history.FailoverHistory;
 import io.sentinelha.core.history.FailoverHistory.Bounds;
+import io.sentinelha.quorum.standby.GroupRole;
+import io.sentinelha.quorum.standby.Marks;
+import io.sentinelha.quorum.view.Position;
 import io.sentinelha.testkit.TestResources;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -58,6 +63,43 @@ final class ReleasedSupervisorFilesTest {
 
     assertThat(file).content().contains("leader-epoch mymaster 9");
     assertThat(open(file).config().state()).isEqualTo(state);
+  }
+
+  /** These files are of a standby whose source had switched over once. */
+  @Test
+  void aStandbysRoleOpensAndStaysReadableForItsReleaseBesideNewMarks() throws Exception {
+    Path file = copy("1.3.0-standby");
+    ConfigFile opened = open(file);
+    DurableState state = opened.config().state();
+    DurableState.Primary m = state.primaries().get(0);
+    assertThat(m.role().record().chosen()).isEqualTo(new GroupRole(1, GroupRole.Kind.STANDBY));
+    assertThat(m.role().received()).extracting(Position::offset).containsExactly(30431L, 30832L);
+    SavedRole marked = m.role().with(Marks.NONE.with("generation_seen", 3));
+    DurableState.Primary changed =
+        new DurableState.Primary(
+            m.name(),
+            m.address(),
+            m.configEpoch(),
+            m.leaderEpoch(),
+            m.settings(),
+            m.replicas(),
+            m.peers(),
+            m.pause(),
+            m.removals(),
+            m.view(),
+            marked);
+
+    ConfigFileStateStore store = new ConfigFileStateStore(opened);
+    store.open();
+    store.save(
+        new DurableState(state.myId(), state.currentEpoch(), state.identity(), List.of(changed)),
+        true);
+    store.close();
+
+    assertThat(open(file).config().state().primaries().get(0).role()).isEqualTo(marked);
+    assertThat(file.resolveSibling("sentinel.conf.state.json"))
+        .content()
+        .contains("\"" + m.role() + "\"");
   }
 
   @Test

@@ -239,7 +239,10 @@ final class StandbyHealthTest {
     String keys = "keeps its " + standby.master().data().keys() + " keys, and the source has 7";
     for (SyncVerdict.Refused why :
         List.of(SyncVerdict.Refused.OLDER, SyncVerdict.Refused.UNPROVEN)) {
-      linkReports(Map.of("link-state", "diverged", "link-reason", why.text(), "source-keys", "7"));
+      Map<String, String> fields = new HashMap<>(why.fields());
+      fields.putAll(
+          Map.of("link-state", "diverged", "link-reason", why.text(), "source-keys", "7"));
+      linkReports(fields);
       Finding finding = health(standby).findings().get(0);
       boolean hasLost = why == SyncVerdict.Refused.OLDER;
 

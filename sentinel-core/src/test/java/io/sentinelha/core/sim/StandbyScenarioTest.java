@@ -101,6 +101,7 @@ final class StandbyScenarioTest {
 
   @Test
   void theStandbyFollowsAFailoverThatLosesTheLastWrites() {
+    sites.link.isSourcePublishing = false;
     world.run(3_000);
     SimulatedDataServer former = source.master();
     List<SimulatedHost> apart =

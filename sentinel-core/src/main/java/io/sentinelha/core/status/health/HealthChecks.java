@@ -31,6 +31,7 @@ public final class HealthChecks {
     List<Finding> found = new ArrayList<>();
     if (!details.equals(StandbyDetails.NONE)) {
       MasterFacts facts = new MasterFacts(view, master, now, observed);
+      Divergence.of(facts, details).ifPresent(found::add);
       UnsuitableSource.of(master.standby(), details).ifPresent(found::add);
       found.addAll(LinkFindings.of(facts, details));
       TwoPrimaries.of(facts, details).ifPresent(found::add);

@@ -12,7 +12,6 @@ import io.sentinelha.core.status.Remedy;
 import io.sentinelha.core.status.RoughDuration;
 import io.sentinelha.core.status.ShellCommand;
 import io.sentinelha.quorum.standby.LinkStatus;
-import io.sentinelha.quorum.standby.SyncVerdict;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -108,6 +107,9 @@ record StandbyFindings(MasterFacts facts, PrimaryView master, StandbyView standb
       return Optional.of(noProxy(feed));
     }
     LinkStatus link = standby.link().get();
+    if (!feed.isUp() && link.state() == LinkStatus.State.DIVERGED) {
+      return Optional.empty(); // See Divergence.
+    }
     return feed.isUp() ? behind(link) : Optional.of(notStreaming(feed, link));
   }
 
@@ -126,9 +128,7 @@ record StandbyFindings(MasterFacts facts, PrimaryView master, StandbyView standb
   }
 
   private Finding notStreaming(StandbyView.Feed feed, LinkStatus link) {
-    if (link.state() == LinkStatus.State.DIVERGED) {
-      return diverged(link);
-    }
+
     if (feed.isSyncing() || master.node().isLoading() || link.state() == LinkStatus.State.SYNCING) {
       return FindingCode.STANDBY_SYNCING.warning(
           "the standby's head is receiving or loading a snapshot",
@@ -146,35 +146,6 @@ record StandbyFindings(MasterFacts facts, PrimaryView master, StandbyView standb
                 : "repair that; the standby keeps its data, and then catches up. If the source is"
                     + " lost for good, see the manual's second-site.md")
         .from(feed.downSeconds() > 0 ? master.node().infoAt() - 1_000 * feed.downSeconds() : -1);
-  }
-
-  /** Only a proven loss speaks for a promotion, which gives up the source's later writes. */
-  private Finding diverged(LinkStatus link) {
-    long own = master.nodes().mapToLong(node -> node.keys().orElse(0)).max().orElse(0);
-    long theirs = link.source().keys();
-    boolean hasLost =
-        link.reason().equals(SyncVerdict.Refused.OLDER.text()) || (theirs == 0 && own > 0);
-    String sides =
-        "%s. The standby keeps its %s keys, and the source has %s"
-            .formatted(link.reason(), own, theirs < 0 ? "an unknown number" : theirs);
-    if (hasLost || link.source().isStopped()) {
-      return FindingCode.STANDBY_DIVERGED.critical(
-          "the link refuses to sync: " + sides,
-          Remedy.of(
-                  "decide which site has the right data. To keep this group's, stop the applications at the source, and run: ")
-              .then(role("promote"))
-              .then(". To erase it and copy the source: ")
-              .then(
-                  theirs == 0
-                      ? role("follow", "--discard", "--force")
-                      : role("follow", "--discard")));
-    }
-    return FindingCode.STANDBY_DIVERGED.critical(
-        "the link cannot tell whether the source has the standby's data: " + sides,
-        Remedy.of(
-                "check the source's data. If it is intact, as after a restart from append-only files, start a full sync: ")
-            .then(role("follow", "--discard"))
-            .then(". Otherwise see the manual's second-site.md"));
   }
 
   /** A connection to a source that has lost power stays open until it times out. */

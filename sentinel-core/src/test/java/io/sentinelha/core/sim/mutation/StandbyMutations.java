@@ -90,15 +90,15 @@ final class StandbyMutations {
   static final Map<String, Integer> LATE =
       Map.of(
           "one supervisor opens the link",
-          23,
+          312,
           "the link uses a guarded master",
-          13,
-          "the link prefers the master",
-          7,
+          27,
+          "an unrelated history is copied",
+          14,
           "the link does not wait for a lagging server",
-          17,
+          44,
           "a restart passes for a failover",
-          64,
+          51,
           "a late promotion counts",
           7);
 
