@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import io.sentinelha.it.CheckedCommand;
 import io.sentinelha.it.NamespaceNetwork;
 import io.sentinelha.testkit.SharesCores;
+import io.sentinelha.testkit.Soak;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,9 +45,13 @@ final class ChartScriptsTest {
   private final List<ChartPod> supervisors = new ArrayList<>();
 
   private void createPods() throws IOException {
+    createPods(VALUES);
+  }
+
+  private void createPods(String values) throws IOException {
     network.open();
     NamespaceNetwork.Host host = network.addHost();
-    Map<String, String> files = Chart.files(Chart.render(directory, "4shop", VALUES));
+    Map<String, String> files = Chart.files(Chart.render(directory, "4shop", values));
     StringBuilder hosts =
         new StringBuilder(
             "127.0.0.1 localhost\n127.0.1.1 cache-redis-0.cache-headless" + ChartPod.DOMAIN + "\n");
@@ -123,6 +128,44 @@ final class ChartScriptsTest {
         pod.address,
         command,
         key);
+  }
+
+  @Test
+  void aLosslessMasterThatLosesItsVolumeStartsWithoutARoleAndGetsTheDataBack() throws IOException {
+    createPods(VALUES + "writeSafety: lossless\nserver: stock\n");
+    for (ChartPod pod : pods()) {
+      pod.start();
+    }
+    ChartPod first = readyMaster();
+    assertThat(asOrders(first, "incr", "orders:count")).isEqualTo("1");
+    await(
+        "the replicas have the write, and all supervisors know the group",
+        () -> {
+          for (ChartPod pod : servers) {
+            assertThat(asOrders(pod, "get", "orders:count")).isEqualTo("1");
+          }
+          for (ChartPod pod : supervisors) {
+            assertThat(pod.call("sentinel status"))
+                .contains("\"failoverPossible\":true", "\"usable\":3");
+          }
+        });
+
+    first.loseVolume();
+    first.start();
+
+    ChartPod second = readyMaster();
+    assertThat(second).isNotSameAs(first);
+    assertThat(first.log()).contains("127.0.0.1:0");
+    assertThat(first.data().resolve("last-master")).content().contains(second.name);
+    assertThat(asOrders(first, "get", "orders:count")).isEqualTo("1");
+
+    if (Soak.isOn()) {
+      pods().forEach(ChartPod::close);
+      for (ChartPod pod : pods()) {
+        pod.start();
+      }
+      assertThat(asOrders(readyMaster(), "incr", "orders:count")).isEqualTo("2");
+    }
   }
 
   /** One story, because each step needs a group that has been through the earlier ones. */
