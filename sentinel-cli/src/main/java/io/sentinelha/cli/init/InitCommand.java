@@ -216,8 +216,8 @@ public final class InitCommand implements Callable<Integer> {
     }
     if (plan.proxiesWait() && directory.hasLink()) {
       throw usageError(
-          "a group with a link to a source cannot be lossless: first remove the link, as"
-              + " docs/moving-in.md describes");
+          "a group with a link to a source cannot be lossless: after moving in, first run"
+              + " 'sentinel standby cleanup %s --directory %s'".formatted(plan.name(), root));
     }
   }
 
