@@ -126,6 +126,13 @@ final class HostResolver implements AutoCloseable {
     return all;
   }
 
+  /** The same for one host; empty for an IP address. */
+  Optional<String> addressOf(String host) {
+    synchronized (names) {
+      return Optional.ofNullable(names.get(host)).flatMap(name -> name.address);
+    }
+  }
+
   /** The reason for each name whose last lookup failed, or whose lookup hangs. */
   Map<String, String> failures() {
     Map<String, String> all = new HashMap<>();

@@ -35,6 +35,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -268,15 +269,29 @@ public final class LettuceLinks implements AutoCloseable {
    * SENTINEL PRECHECK do.
    */
   public void query(Endpoint node, List<String> args, Consumer<Answer<List<String>>> then) {
+    // Without announce-hostnames, a view has the IP address of a node that is monitored by name.
+    if (!queryFirst(node::equals, args, then)
+        && !queryFirst(address -> resolved(address).equals(node), args, then)) {
+      then.accept(Answer.none());
+    }
+  }
+
+  private boolean queryFirst(
+      Predicate<Endpoint> isNode, List<String> args, Consumer<Answer<List<String>>> then) {
     for (LinkConnection conversation : connections.values()) {
       Effect.Open effect = conversation.effect();
       if (effect.kind() == ChannelKind.COMMAND
-          && effect.address().equals(node)
+          && isNode.test(effect.address())
           && conversation.query(args, then)) {
-        return;
+        return true;
       }
     }
-    then.accept(Answer.none());
+    return false;
+  }
+
+  /** Replaces a host name by its last known address. */
+  public Endpoint resolved(Endpoint node) {
+    return resolver.addressOf(node.host()).map(ip -> new Endpoint(ip, node.port())).orElse(node);
   }
 
   public void lookUp(Effect.LookUp effect) {

@@ -284,6 +284,7 @@ public final class Supervisor implements AutoCloseable {
     if (event instanceof Event.InfoAnswered answer && answer.info().isPresent()) {
       links
           .addressOf(answer.link())
+          .map(node -> view().identity().announcesNames() ? node : links.resolved(node))
           .ifPresent(node -> overview.writePath.onInfo(node, answer.info().orElseThrow()));
     }
   }

@@ -95,6 +95,18 @@ final class LettuceLinksTest {
     }
   }
 
+  @Test
+  void aQueryByIpAddressReachesANodeThatIsMonitoredByName() throws Exception {
+    try (LinksUnderTest links = new LinksUnderTest();
+        ScriptedServer server =
+            new ScriptedServer(ScriptedServer.answering(heard, LettuceLinksTest::onlyPing))) {
+      links.open(new Endpoint("localhost", server.address().port()), COMMAND);
+      links.next(Event.ChannelOpened.class);
+
+      assertThat(links.query(server.address(), "PING")).isPresent();
+    }
+  }
+
   private static String onlyPing(String request) {
     return request.equals("PING")
         ? "+PONG"

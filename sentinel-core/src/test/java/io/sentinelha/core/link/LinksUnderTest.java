@@ -16,6 +16,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.LoggerFactory;
@@ -94,5 +95,11 @@ final class LinksUnderTest implements AutoCloseable {
   public void close() {
     links.close();
     root.detachAppender(logged);
+  }
+
+  Optional<List<String>> query(Endpoint node, String command) {
+    CompletableFuture<Answer<List<String>>> reply = new CompletableFuture<>();
+    links.query(node, List.of(command), reply::complete);
+    return reply.join().value();
   }
 }
