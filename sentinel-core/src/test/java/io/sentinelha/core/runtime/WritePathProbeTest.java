@@ -159,4 +159,13 @@ final class WritePathProbeTest {
     assertThat(verdict().findings()).extracting(Finding::code).containsExactly(code);
     assertThat(verdict().isWritable()).isEqualTo(isWritable);
   }
+
+  @Test
+  void aReplicaWithoutARoleIsMissing() {
+    Endpoint replica = new Endpoint("10.0.0.2", 6379);
+    engine.connect(replica);
+    engine.answerInfo(replica, NO_ROLE.replace(" ", "\r\n"));
+
+    assertThat(LosslessState.of(verdict())).contains(LosslessState.NOT_IN_EFFECT);
+  }
 }

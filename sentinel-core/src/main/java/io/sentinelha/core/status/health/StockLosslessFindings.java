@@ -127,14 +127,14 @@ public record StockLosslessFindings(
     }
     List<String> down =
         master.replicas().stream()
-            .filter(NodeView::isDown)
+            .filter(replica -> replica.isDown() || awaitsRole(master, replica))
             .map(r -> r.address().toString())
             .toList();
-    // Only advice, because a replica that is down has a warning of its own.
+    // Only advice, because such a replica has a warning of its own.
     return Optional.of(
             FindingCode.LOSSLESS_INACTIVE.advice(
                 "without " + String.join(" and ", down) + ", no further server may restart or fail",
-                "start or repair the replicas that are down"))
+                "start or repair the replicas, and let them catch up"))
         .filter(any -> down.size() >= needed());
   }
 
