@@ -226,7 +226,7 @@ final class InstallScriptTest {
         .contains("mymaster\nwait-replicas 1", "other\nwait-replicas 7");
     assertThat(configuration()).contains("mymaster lossless").doesNotContain("guarded");
     assertThat(install("level/master")).doesNotContain("Reloading");
-    assertThat(Service.values()).noneMatch(machine::isRequested);
+    assertThat(Service.values()).filteredOn(machine::isRequested).containsOnly(Service.SUPERVISOR);
   }
 
   @Test

@@ -84,7 +84,10 @@ final class LosslessConversionTest {
     for (Machine machine : group.machines()) {
       machine.run("sh", group.files().resolve(machine.address()).resolve("install.sh").toString());
       machine.reload(Service.PROXY);
+      machine.start(Service.SUPERVISOR);
+      machine.awaitListening(Service.SUPERVISOR);
     }
+    group.awaitFormed();
     String prefix = "  sentinel ";
     for (String line : init.out().stream().filter(text -> text.startsWith(prefix)).toList()) {
       Cli.Outcome step = group.sentinel(line.substring(prefix.length()).split(" "));

@@ -49,7 +49,7 @@ record LevelChange(GroupPlan plan, GroupDirectory directory) {
     }
   }
 
-  /** What changes the running servers and supervisors. The script has reloaded the proxies. */
+  /** What follows the scripts. The last overrides a level that an earlier command has set. */
   List<String> commands() {
     return Stream.concat(
             persistence().stream().map(line -> "sentinel set-server " + plan.name() + " " + line),

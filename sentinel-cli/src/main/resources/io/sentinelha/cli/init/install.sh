@@ -187,6 +187,11 @@ mark_installed() {
   mv -f $etc/installed.new $etc/installed
 }
 
+restart_supervisor() {
+  echo "Restarting sentinel-ha for $1"
+  systemctl restart sentinel-ha || fail "sentinel-ha did not start: see 'journalctl -u sentinel-ha', and then run this again"
+}
+
 # Only a group that is or was lossless has wait-replicas. The line goes into this group's section.
 update_level() {
   if ! wait=$(grep -as '^wait-replicas ' proxy.conf) || grep -qxF "$(level_line)" $etc/installed; then return; fi
@@ -201,6 +206,7 @@ update_level() {
   for name in proxy.conf sentinel.conf; do mv -f $etc/$name.new $etc/$name; done
   echo "Reloading sentinel-ha-proxy for write-safety ${level##* }"
   systemctl reload-or-restart sentinel-ha-proxy || fail "sentinel-ha-proxy did not reload: see 'journalctl -u sentinel-ha-proxy', and then run this again"
+  restart_supervisor "its write-safety"
 }
 
 update_hello_secret() {
@@ -213,8 +219,7 @@ update_hello_secret() {
     fail "the supervisor could not start with a hello secret: upgrade the package sentinel-ha, or correct the error above"
   fi
   mv -f $new $etc/sentinel.conf
-  echo "Restarting sentinel-ha for its hello secret"
-  systemctl restart sentinel-ha || fail "sentinel-ha did not start: see 'journalctl -u sentinel-ha', and then run this again"
+  restart_supervisor "its hello secret"
 }
 
 conf=/etc/$server/$server.conf server_unit=$server-server
