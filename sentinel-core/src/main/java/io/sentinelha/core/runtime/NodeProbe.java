@@ -32,6 +32,9 @@ record NodeProbe(LettuceLinks links, Executor engineThread) {
 
   private static final long TIMEOUT_MILLIS = 1_500;
 
+  /** No caller waits this long, and how a server started cannot be asked again later. */
+  private static final long REQUEST_MILLIS = 30_000;
+
   CompletableFuture<List<Precheck.Item>> precheck(PrimaryView primary, Observations observed) {
     List<NodeView> nodes = primary.nodes().toList();
     // During a failover, clients are already sent to a node that is still listed as a replica.
@@ -98,7 +101,7 @@ record NodeProbe(LettuceLinks links, Executor engineThread) {
   CompletableFuture<Optional<List<String>>> request(Endpoint node, List<String> words) {
     CompletableFuture<Optional<List<String>>> reply = new CompletableFuture<>();
     send(node, words, reply::complete);
-    return reply.completeOnTimeout(Optional.empty(), TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+    return reply.completeOnTimeout(Optional.empty(), REQUEST_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   private static <T> CompletableFuture<List<T>> all(List<CompletableFuture<T>> parts) {

@@ -5,8 +5,8 @@ import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.status.health.StockLosslessFindings.Start;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -17,11 +17,11 @@ import java.util.regex.Pattern;
  */
 final class ServerStarts {
 
-  private static final List<String> CALLS = List.of("INFO", "commandstats");
+  private static final List<String> ROLE_AND_CALLS = List.of("INFO", "all");
   private static final Pattern ROLE_CHANGE =
       Pattern.compile("cmdstat_(slaveof|replicaof):calls=[1-9]");
 
-  private record Run(String id, CompletableFuture<Start> start) {}
+  private record Run(String id, boolean isRestart, Start start) {}
 
   private final NodeQuery nodes;
   private final Predicate<Endpoint> isLossless;
@@ -32,33 +32,51 @@ final class ServerStarts {
     this.isLossless = isLossless;
   }
 
-  /** Call it before the engine gets the reply, and can change the role. */
+  /** Call it before the engine learns of the connection, and can change the role. */
+  void onConnected(Endpoint node) {
+    if (isLossless.test(node)) {
+      var unused =
+          nodes
+              .ask(node, ROLE_AND_CALLS)
+              .thenAccept(
+                  reply ->
+                      reply.ifPresent(
+                          lines -> judge(node, NodeInfo.parse(String.join("", lines)))));
+    }
+  }
+
+  /** Knowing the processes of every group lets it notice the first restart after a conversion. */
   void onInfo(Endpoint node, NodeInfo info) {
+    if (info.role().isPresent() && noteRun(node, info)) {
+      onConnected(node);
+    }
+  }
+
+  /** Returns whether the process is new. */
+  private synchronized boolean noteRun(Endpoint node, NodeInfo info) {
     Run last = runs.get(node);
-    info.runId()
-        .filter(id -> info.role().isPresent() && (last == null || !last.id.equals(id)))
-        .ifPresent(id -> runs.put(node, new Run(id, judge(node, info, last != null))));
+    Optional<String> id = info.runId().filter(now -> last == null || !last.id.equals(now));
+    id.ifPresent(now -> runs.put(node, new Run(now, last != null, Start.UNKNOWN)));
+    return id.isPresent();
   }
 
   /** A server's first start has a role, through which the supervisors find it. */
-  private CompletableFuture<Start> judge(Endpoint node, NodeInfo first, boolean isRestart) {
-    boolean hasRole = first.primary().map(Endpoint::isReachable).orElse(true);
-    if ((hasRole && !isRestart) || !isLossless.test(node)) {
-      return CompletableFuture.completedFuture(Start.UNKNOWN);
+  private synchronized void judge(Endpoint node, NodeInfo info) {
+    noteRun(node, info);
+    if (!ROLE_CHANGE.matcher(info.text()).find()) {
+      boolean hasRole = info.primary().map(Endpoint::isReachable).orElse(true);
+      runs.computeIfPresent(
+          node,
+          (any, run) ->
+              run.start != Start.UNKNOWN || (hasRole && !run.isRestart)
+                  ? run
+                  : new Run(run.id, run.isRestart, hasRole ? Start.WITH_ROLE : Start.WITHOUT_ROLE));
     }
-    return nodes
-        .ask(node, CALLS)
-        .thenApply(
-            reply ->
-                reply
-                    .filter(lines -> !ROLE_CHANGE.matcher(String.join("", lines)).find())
-                    .map(untouched -> hasRole ? Start.WITH_ROLE : Start.WITHOUT_ROLE)
-                    .orElse(Start.UNKNOWN));
   }
 
   Start of(Endpoint node) {
     Run run = runs.get(node);
-    return run == null ? Start.UNKNOWN : run.start.getNow(Start.UNKNOWN);
+    return run == null ? Start.UNKNOWN : run.start;
   }
 
   void retain(Set<Endpoint> known) {

@@ -10,10 +10,12 @@ import io.sentinelha.core.config.SaveResult;
 import io.sentinelha.core.config.SentinelConfig;
 import io.sentinelha.core.config.ServerSettings;
 import io.sentinelha.core.discovery.PodLabeller;
+import io.sentinelha.core.engine.ChannelKind;
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.LinkId;
 import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.machine.SupervisorEngine;
@@ -167,7 +169,7 @@ public final class Supervisor implements AutoCloseable {
                 linkTls.map(tls -> tls::clientContext)),
             event -> {
               addresses.inspect(event);
-              noteInfo(event);
+              noteStart(event);
               hellos.incoming(event).forEach(switchovers::post);
             });
     // Created last, because the engine's timeouts start here.
@@ -280,13 +282,19 @@ public final class Supervisor implements AutoCloseable {
     }
   }
 
-  private void noteInfo(Event event) {
-    if (event instanceof Event.InfoAnswered answer && answer.info().isPresent()) {
-      links
-          .addressOf(answer.link())
-          .map(node -> view().identity().announcesNames() ? node : links.resolved(node))
+  private void noteStart(Event event) {
+    if (event instanceof Event.ChannelOpened opened && opened.kind() == ChannelKind.COMMAND) {
+      addressInView(opened.link()).ifPresent(overview.writePath::onConnected);
+    } else if (event instanceof Event.InfoAnswered answer && answer.info().isPresent()) {
+      addressInView(answer.link())
           .ifPresent(node -> overview.writePath.onInfo(node, answer.info().orElseThrow()));
     }
+  }
+
+  private Optional<Endpoint> addressInView(LinkId link) {
+    return links
+        .addressOf(link)
+        .map(node -> view().identity().announcesNames() ? node : links.resolved(node));
   }
 
   private void post(Event event) {

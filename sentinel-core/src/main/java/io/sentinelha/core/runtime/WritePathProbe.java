@@ -63,6 +63,10 @@ final class WritePathProbe {
         .map(NodeView::address);
   }
 
+  void onConnected(Endpoint node) {
+    starts.onConnected(node);
+  }
+
   void onInfo(Endpoint node, NodeInfo info) {
     starts.onInfo(node, info);
   }

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
-import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.ProxyState;
 import io.sentinelha.core.engine.machine.EngineFixture;
 import io.sentinelha.core.status.Finding;
@@ -66,8 +65,8 @@ final class WritePathProbeTest {
   }
 
   private void start(Endpoint node, String run, String role) {
-    probe.onInfo(
-        node, NodeInfo.parse(("run_id:" + run.repeat(40) + " " + role).replace(" ", "\r\n")));
+    replies.put("INFO", ("run_id:" + run.repeat(40) + " " + role).replace(" ", "\r\n"));
+    probe.onConnected(node);
   }
 
   private HealthVerdict verdict() {
@@ -90,9 +89,8 @@ final class WritePathProbeTest {
   })
   void theFirstInfoAfterARestartCountsUnlessACommandHasSetTheRole(
       String role, String calls, LosslessState expected) {
-    replies.put("INFO", calls);
-    start(MASTER, "b", role);
-    start(MASTER, "b", "role:master");
+    start(MASTER, "b", role + " " + calls);
+    start(MASTER, "b", "role:master cmdstat_slaveof:calls=2");
 
     assertThat(LosslessState.of(verdict())).contains(expected);
   }
