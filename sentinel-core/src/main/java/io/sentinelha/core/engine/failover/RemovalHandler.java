@@ -12,6 +12,7 @@ import io.sentinelha.core.engine.model.MemberRemoval;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.PeerState;
 import io.sentinelha.core.engine.model.PendingReply;
+import io.sentinelha.core.engine.model.StockRemoval;
 import io.sentinelha.quorum.view.Member;
 import io.sentinelha.quorum.view.View;
 import java.util.Optional;
@@ -26,7 +27,9 @@ public record RemovalHandler(EngineContext ctx, MonitoredMaster master) {
 
   public void execute(Event.RemoveNode command) {
     Optional<String> refusal;
-    if (master.requests.memberRemoval.isPresent() || master.requests.removalReply.isPresent()) {
+    if (master.requests.memberRemoval.isPresent()
+        || master.requests.stockRemoval.isPresent()
+        || master.requests.removalReply.isPresent()) {
       refusal = Optional.of("INPROG Another removal is in progress: try again in a few seconds");
     } else if (command.kind() == Kind.REPLICA) {
       refusal = removeReplica(command);
@@ -60,12 +63,14 @@ public record RemovalHandler(EngineContext ctx, MonitoredMaster master) {
       return unknown("replica", command);
     }
     if (Fencing.isManaged(master) && (view.isEmpty() || !master.node().link.canSend(2))) {
-      return Optional.of(
-          "NOTLEADING Only a working master can change the replica set of a lossless group: see"
-              + " 'sentinel status'");
+      return Optional.of(RedisRemoval.NOT_LEADING);
     }
     Removal removal = stamped(command, ctx.announced(address).toString());
-    if (member.isEmpty()) {
+    if (Fencing.of(master) == Fencing.REDIS && master.topology.has(address)) {
+      master.requests.stockRemoval =
+          Optional.of(
+              new StockRemoval(command.requestId(), removal, address, ctx.now, Optional.empty()));
+    } else if (member.isEmpty()) {
       propagate(command.requestId(), removal);
     } else {
       // First the replica set: as long as the server is a member, a view change may need it.
@@ -120,6 +125,7 @@ public record RemovalHandler(EngineContext ctx, MonitoredMaster master) {
     new RemovalTracker(ctx, master).add(removal);
     master.node().scheduleInfo();
     master.requests.memberRemoval = Optional.empty();
+    master.requests.stockRemoval = Optional.empty();
     master.requests.removalReply =
         Optional.of(new PendingReply(requestId, master.scheduleSave(), ctx.now + WAIT_MILLIS));
   }
@@ -133,6 +139,7 @@ public record RemovalHandler(EngineContext ctx, MonitoredMaster master) {
 
   public void run() {
     master.requests.memberRemoval.ifPresent(this::awaitMaster);
+    master.requests.stockRemoval.ifPresent(this::awaitReplicas);
     master.requests.removalReply.ifPresent(this::awaitPeers);
   }
 
@@ -147,6 +154,21 @@ public record RemovalHandler(EngineContext ctx, MonitoredMaster master) {
               + " replicas and repeat the command");
     } else {
       master.node().pollInfo(POLL_MILLIS);
+    }
+  }
+
+  private void awaitReplicas(StockRemoval pending) {
+    RedisRemoval rule = new RedisRemoval(master);
+    StockRemoval request = rule.updated(pending);
+    Optional<String> obstacle = rule.obstacle(request);
+    if (obstacle.isEmpty()) {
+      propagate(request.requestId(), request.removal());
+      ctx.wakeAt(ctx.now);
+    } else if (ctx.isDue(request.since() + WAIT_MILLIS)) {
+      refuse(obstacle.get());
+    } else {
+      master.requests.stockRemoval = Optional.of(request);
+      master.nodes().forEach(node -> node.pollInfo(POLL_MILLIS));
     }
   }
 
@@ -165,8 +187,10 @@ public record RemovalHandler(EngineContext ctx, MonitoredMaster master) {
         .requests
         .memberRemoval
         .map(MemberRemoval::requestId)
+        .or(() -> master.requests.stockRemoval.map(StockRemoval::requestId))
         .or(() -> master.requests.removalReply.map(PendingReply::requestId))
         .ifPresent(id -> ctx.refuse(id, error));
+    master.requests.stockRemoval = Optional.empty();
     master.requests.memberRemoval = Optional.empty();
     master.requests.removalReply = Optional.empty();
   }

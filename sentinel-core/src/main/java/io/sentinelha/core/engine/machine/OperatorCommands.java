@@ -229,7 +229,7 @@ record OperatorCommands(EngineContext ctx, MasterRegistry registry) {
     ReleasedNodes released = new ReleasedNodes(ctx, master);
     if (released.releaseAll()) {
       List.copyOf(master.peerStates()).forEach(state -> registry.removePeer(master, state));
-      master.reset(released.needed());
+      master.reset(released.kept());
     }
   }
 

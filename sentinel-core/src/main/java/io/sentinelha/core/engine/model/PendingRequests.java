@@ -13,6 +13,8 @@ public final class PendingRequests {
   /** A removal waits first for the master, and then for the peers. */
   public Optional<MemberRemoval> memberRemoval = Optional.empty();
 
+  public Optional<StockRemoval> stockRemoval = Optional.empty();
+
   public Optional<PendingReply> removalReply = Optional.empty();
 
   public final List<DeferredCommand> deferredCommands = new ArrayList<>();
@@ -24,6 +26,8 @@ public final class PendingRequests {
 
   void checkInvariants(String group) {
     Invariants.require(
-        memberRemoval.isEmpty() || removalReply.isEmpty(), "a removal is in one stage", group);
+        (memberRemoval.isEmpty() && stockRemoval.isEmpty()) || removalReply.isEmpty(),
+        "a removal is in one stage",
+        group);
   }
 }

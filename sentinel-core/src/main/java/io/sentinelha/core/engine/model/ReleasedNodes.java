@@ -13,17 +13,45 @@ import java.util.Set;
  * The replicas that SENTINEL RESET has asked to forget. Only a healthy master can list its replicas
  * again, so they are kept while a failover may need them. A node that an operator has split off is
  * not erased in that time.
+ *
+ * <p>A lossless group of stock servers forgets only nodes that are split off. Any other may hold
+ * acknowledged writes, and no master would list it after a restart without a role.
  */
 public record ReleasedNodes(EngineContext ctx, MonitoredMaster master) {
 
   /** Releases every replica, and returns whether the group can be discovered again now. */
   public boolean releaseAll() {
     for (DataNode replica : master.replicas()) {
-      replica.releasedAt = ctx.now;
-      replica.scheduleInfo();
+      if (replica.isReachable() || !isReplicaSet()) {
+        replica.releasedAt = ctx.now;
+        replica.scheduleInfo();
+      }
     }
     master.scheduleSave();
-    return canMasterList() || master.replicas().stream().noneMatch(DataNode::isReachable);
+    return canMasterList()
+        || (!isReplicaSet() && master.replicas().stream().noneMatch(DataNode::isReachable));
+  }
+
+  /** Whether the known nodes are the only record of the servers that confirm writes. */
+  private boolean isReplicaSet() {
+    return master.settings().isLossless()
+        && master.rememberedView.isEmpty()
+        && master.nodes().stream().allMatch(node -> node.info().report().isEmpty());
+  }
+
+  /** The replicas that a reset does not forget at once. */
+  public Set<DataNode> kept() {
+    return isReplicaSet() ? new HashSet<>(master.replicas()) : needed();
+  }
+
+  /** Ends the release of the nodes that have not left, once all have reported. */
+  private void keepMembers() {
+    for (DataNode replica : master.replicas()) {
+      if (replica.isReleased() && !master.topology.isSplitOff(replica)) {
+        replica.releasedAt = EngineTime.NEVER;
+        master.scheduleSave();
+      }
+    }
   }
 
   /** Completes a reset that had to keep nodes. */
@@ -36,6 +64,12 @@ public record ReleasedNodes(EngineContext ctx, MonitoredMaster master) {
     if (master.replicas().stream()
         .anyMatch(r -> master.topology.isSplitOff(r) && saved.contains(r.address))) {
       master.scheduleSave();
+    }
+    if (isReplicaSet()) {
+      if (master.replicas().stream().anyMatch(this::isUnread)) {
+        return;
+      }
+      keepMembers();
     }
     if (!canMasterList()) {
       return;
@@ -58,7 +92,7 @@ public record ReleasedNodes(EngineContext ctx, MonitoredMaster master) {
    * The replicas that the last failover has yet to reconfigure, which the master cannot list, and
    * their sources, by which they are known not to be split off.
    */
-  public Set<DataNode> needed() {
+  private Set<DataNode> needed() {
     Set<DataNode> needed = new HashSet<>();
     for (DataNode replica : master.replicas()) {
       if (replica.awaitsRepointing()
