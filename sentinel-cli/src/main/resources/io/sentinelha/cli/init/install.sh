@@ -169,7 +169,18 @@ put_link() {
   for file in source-ca.crt source.key source.crt; do
     grep -qF "$etc/$file" link.conf || rm -f $etc/$file
   done
-  grep -qxF 'include link.conf' $etc/proxy.conf || printf '\ninclude link.conf\n' >>$etc/proxy.conf
+  if grep -qxF 'include link.conf' $etc/proxy.conf; then return; fi
+  put_link_address
+  printf '\ninclude link.conf\n' >>$etc/proxy.conf
+}
+
+# 'sentinel set' alone does not last: if a clean-up has removed this line, the supervisor applies
+# that edit at its next start.
+put_link_address() {
+  name=$(sed -n 's/^master //p' proxy.conf)
+  if grep -qF "sentinel monitor $name " $etc/sentinel.conf && ! grep -qF "sentinel standby-link $name " $etc/sentinel.conf; then
+    printf '\nsentinel standby-link %s 127.0.0.1:%s\n' "$name" "$(sed -En 's/^(tls-)?standby-port //p' link.conf)" >>$etc/sentinel.conf
+  fi
 }
 
 # The checksum shows a later run whether init has changed the hello secret. Until it has, an edit
