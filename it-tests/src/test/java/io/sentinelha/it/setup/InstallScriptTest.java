@@ -14,6 +14,7 @@ import io.sentinelha.testkit.SharesCores;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -182,7 +183,7 @@ final class InstallScriptTest {
     machine.addProgram("ssh", "shift 2; exec sh -c \"$*\"");
     machine.addProgram("sudo", "exec \"$@\"");
 
-    LinkRemoval removal = new LinkRemoval(groups.resolve("linked"), "mymaster");
+    LinkRemoval removal = new LinkRemoval(groups.resolve("linked"), "mymaster", List.of("master"));
     removal.removeFiles();
     machine.run("sh", "-c", removal.machineCommands().get(0));
     install("linked/master");

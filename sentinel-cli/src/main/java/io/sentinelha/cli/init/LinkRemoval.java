@@ -14,8 +14,12 @@ public final class LinkRemoval {
   private final GroupDirectory directory;
   private final GroupPlan plan;
 
-  /** Fails unless {@code init} wrote the directory for a group with this name. */
-  public LinkRemoval(Path root, String name) throws IOException {
+  /**
+   * Fails unless {@code init} wrote the directory for this group.
+   *
+   * @param supervisors their hosts, because two sites usually have the same name
+   */
+  public LinkRemoval(Path root, String name, List<String> supervisors) throws IOException {
     this.directory = new GroupDirectory(root);
     this.plan =
         (Files.exists(directory.profile()) ? directory.readPlan() : Optional.<GroupPlan>empty())
@@ -25,6 +29,11 @@ public final class LinkRemoval {
                     new CommandFailedException(
                         "nothing was changed: %s is not the directory that 'sentinel init' wrote for %s"
                             .formatted(root, name)));
+    if (plan.hosts().stream().map(Host::text).noneMatch(supervisors::contains)) {
+      throw new CommandFailedException(
+          "nothing was changed: %s is the directory of another group. It has none of this group's machines (%s). Correct --directory or the profile, or omit --directory"
+              .formatted(root, String.join(", ", supervisors)));
+    }
   }
 
   /** The link's own user at the source, if it has one. */

@@ -7,6 +7,7 @@ import io.sentinelha.cli.client.MasterName;
 import io.sentinelha.cli.client.Progress;
 import io.sentinelha.cli.client.SupervisorClient;
 import io.sentinelha.cli.init.LinkRemoval;
+import io.sentinelha.quorum.standby.Generations.Newer;
 import io.sentinelha.quorum.standby.GroupRole.Kind;
 import io.sentinelha.resp.lines.IoReason;
 import java.io.IOException;
@@ -59,10 +60,7 @@ final class CleanupCommand extends ClientCommand {
     }
     group.awaitEverywhere(supervisors, Kind.PRIMARY);
     group.awaitMaster();
-    if (status.link().filter(link -> link.source().isReplica()).isPresent()) {
-      warn(
-          "the other site is a standby. Without its link, this group cannot follow that site after a switchover");
-    }
+    check(status).ifPresent(this::warn);
     try {
       remove(supervisors);
       return 0;
@@ -73,10 +71,45 @@ final class CleanupCommand extends ClientCommand {
     }
   }
 
+  /** Returns a warning about the other site, or fails if that has taken over from this group. */
+  static Optional<String> check(ModeStatus status) {
+    if (status.link().filter(link -> link.source().isReplica()).isPresent()) {
+      return Optional.of(
+          "the other site is a standby. Without its link, this group cannot follow that site after a switchover");
+    }
+    Optional<String> rival =
+        status
+            .writableSource()
+            .map(
+                source ->
+                    "the source "
+                        + source.address()
+                        + " takes writes that this group does not get");
+    // A group that has never followed may drop its link, whatever the source's past is.
+    if (rival.isPresent()
+        && status
+            .generations()
+            .filter(own -> own.own() > 0 && own.newer(status.fields()) == Newer.OTHER_SITE)
+            .isPresent()) {
+      throw new CommandFailedException(
+          "nothing was changed: "
+              + rival.get()
+              + ", and became the primary later. Check the profile. Otherwise first make one site the standby, or shut one down; see 'sentinel status'");
+    }
+    return rival.map(
+        text ->
+            text
+                + ". Check which of them the applications use, because 'sentinel status' cannot report two primaries without the link");
+  }
+
   private void remove(List<SupervisorClient> supervisors) throws IOException {
     Optional<LinkRemoval> files =
         directory.isPresent()
-            ? Optional.of(new LinkRemoval(directory.get(), master.get()))
+            ? Optional.of(
+                new LinkRemoval(
+                    directory.get(),
+                    master.get(),
+                    supervisors.stream().map(each -> each.endpoint().host()).toList()))
             : Optional.empty();
     Optional<String> user = files.flatMap(LinkRemoval::sourceUser);
     String what =
@@ -119,7 +152,7 @@ final class CleanupCommand extends ClientCommand {
     }
     out()
         .println(
-            "\n2. Shut the source down. If it keeps running, "
+            "\n2. Shut the source down, unless applications still use it. If it keeps running, "
                 + user.map(name -> "delete the user " + name + " there.")
                     .orElse("delete the link's login there, or change its password."));
     out().flush();

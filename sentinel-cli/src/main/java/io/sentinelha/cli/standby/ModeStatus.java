@@ -1,7 +1,11 @@
 package io.sentinelha.cli.standby;
 
+import io.sentinelha.quorum.standby.Generations;
+import io.sentinelha.quorum.standby.GroupRole;
 import io.sentinelha.quorum.standby.GroupRole.Kind;
 import io.sentinelha.quorum.standby.LinkStatus;
+import io.sentinelha.quorum.standby.Marks;
+import io.sentinelha.quorum.standby.SourceFacts;
 import java.util.Map;
 import java.util.Optional;
 
@@ -43,5 +47,19 @@ record ModeStatus(
         Long.parseLong(fields.getOrDefault("complete-ms", "-1")),
         LinkStatus.of(fields),
         fields);
+  }
+
+  /** The other site, if the link has seen it as a primary since this group got its role. */
+  Optional<SourceFacts> writableSource() {
+    return link.map(LinkStatus::source)
+        .filter(source -> !source.runId().isEmpty() && source.roleEpoch() >= epoch)
+        .filter(source -> !source.isReplica() && !source.isStopped());
+  }
+
+  /** Empty for a supervisor of release 1.3.0. */
+  Optional<Generations> generations() {
+    return Optional.ofNullable(fields.get("marks"))
+        .flatMap(Marks::parse)
+        .map(marks -> new Generations(marks, new GroupRole(epoch, role)));
   }
 }

@@ -96,7 +96,14 @@ final class PromoteCommand extends ClientCommand {
 
   static String risk(ModeStatus status) {
     if (status.role().stopsWrites()) {
-      return "a switchover has stopped this group, and its standby may have newer data and take writes too";
+      return "a switchover has stopped this group, and "
+          + status
+              .writableSource()
+              .map(
+                  other ->
+                      "the other site's master %s is a primary now. Both sites then take writes, and this one lacks the other's. To go back without a loss, use 'standby follow --discard' and then 'standby switchover' instead"
+                          .formatted(other.address()))
+              .orElse("its standby may have newer data and take writes too");
     }
     String state;
     if (status.role().mayDiscardData()) {

@@ -3,8 +3,6 @@ package io.sentinelha.cli.standby;
 import io.sentinelha.cli.client.SupervisorClient;
 import io.sentinelha.quorum.standby.DiscardConsent;
 import io.sentinelha.quorum.standby.Generations;
-import io.sentinelha.quorum.standby.GroupRole;
-import io.sentinelha.quorum.standby.Marks;
 import io.sentinelha.quorum.standby.SourceFacts;
 import java.util.List;
 import java.util.Optional;
@@ -38,8 +36,7 @@ record ShownSource(ModeClient group, ModeStatus status) {
   }
 
   private boolean isNewer(ModeStatus own) {
-    return marksOf(own)
-        .map(marks -> new Generations(marks, new GroupRole(own.epoch(), own.role())))
+    return own.generations()
         .filter(generations -> generations.newer(status.fields()) == Generations.Newer.THIS_SITE)
         .isPresent();
   }
@@ -48,14 +45,9 @@ record ShownSource(ModeClient group, ModeStatus status) {
   void limitDiscard(List<SupervisorClient> supervisors) {
     Optional<DiscardConsent> consent = DiscardConsent.to(status.fields(), status.epoch());
     for (SupervisorClient each : supervisors) {
-      if (consent.isPresent() && marksOf(group.statusAt(each)).isPresent()) {
+      if (consent.isPresent() && group.statusAt(each).generations().isPresent()) {
         each.request("STANDBY", "CONSENT", group.name(), consent.get().toString());
       }
     }
-  }
-
-  /** Empty for a supervisor of release 1.3.0. */
-  private static Optional<Marks> marksOf(ModeStatus status) {
-    return Optional.ofNullable(status.fields().get("marks")).flatMap(Marks::parse);
   }
 }

@@ -99,7 +99,7 @@ final class TakeOverCommand extends ClientCommand {
           group.name() + " is a primary already; its master is " + group.awaitMaster() + ".");
     }
     if (!status.role().isStandby()) {
-      throw notAStandby(status);
+      throw notAStandby(group.name(), status);
     }
     SourceFacts facts = group.link().source();
     try (Source source = Source.open(facts, sourceProfile, group.progress())) {
@@ -134,11 +134,15 @@ final class TakeOverCommand extends ClientCommand {
             .formatted(master.get()));
   }
 
-  private CommandFailedException notAStandby(ModeStatus status) {
+  static CommandFailedException notAStandby(String name, ModeStatus status) {
     return new CommandFailedException(
-        "nothing was changed: %s is %s, and not a standby. Run this command with the standby's profile, and give the source's as --source-profile"
+        "nothing was changed: %s is %s, and not a standby. %s"
             .formatted(
-                master.get(), status.role().stopsWrites() ? "a stopped source" : "a primary"));
+                name,
+                status.role().stopsWrites() ? "a stopped source" : "a primary",
+                status.writableSource().isPresent()
+                    ? "Nor is the other site a standby. The site whose data is to be replaced needs 'sentinel standby follow' first; see 'sentinel status'"
+                    : "Run this command with the standby's profile, and give the source's as --source-profile"));
   }
 
   private int abort(ModeClient group, Source source) {
