@@ -115,7 +115,8 @@ final class InfoParser {
             is("master_link_status", "down"),
             common.isSyncing(),
             count("master_sync_read_bytes"),
-            count("master_sync_total_bytes")),
+            count("master_sync_total_bytes"),
+            calls("replicaof") + calls("slaveof")),
         new Lossless(
             common.report(),
             find("master_awaits_replicas"),
@@ -176,6 +177,10 @@ final class InfoParser {
 
   private boolean is(String field, String value) {
     return value.equals(fields.get(field));
+  }
+
+  private long calls(String command) {
+    return count(find("cmdstat_" + command).flatMap(value -> part(value, "calls")));
   }
 
   private long count(String field) {

@@ -173,6 +173,7 @@ public record NodeFacts(
    * @param isLinkDown false for a master, as is {@code isLinkUp}
    * @param isSyncing whether it is receiving a full sync
    * @param syncTotalBytes 0 if the master streams its snapshot
+   * @param replicaOfCalls also as SLAVEOF; only the section {@code commandstats} has them
    */
   public record Upstream(
       boolean isReplicating,
@@ -181,7 +182,8 @@ public record NodeFacts(
       boolean isLinkDown,
       boolean isSyncing,
       long syncReadBytes,
-      long syncTotalBytes) {}
+      long syncTotalBytes,
+      long replicaOfCalls) {}
 
   /** What costs a bundled server with {@code sync-replicas} writes that it has confirmed. */
   public enum DataLostBy {

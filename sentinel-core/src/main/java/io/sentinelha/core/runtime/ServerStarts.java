@@ -2,6 +2,7 @@ package io.sentinelha.core.runtime;
 
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.NodeInfo;
+import io.sentinelha.core.info.NodeFacts;
 import io.sentinelha.core.status.health.StockLosslessFindings.Start;
 import java.util.List;
 import java.util.Map;
@@ -9,7 +10,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 
 /**
  * Notes whether the servers of lossless groups start with a role. A process's first INFO shows
@@ -18,8 +18,6 @@ import java.util.regex.Pattern;
 final class ServerStarts {
 
   private static final List<String> ROLE_AND_CALLS = List.of("INFO", "all");
-  private static final Pattern ROLE_CHANGE =
-      Pattern.compile("cmdstat_(slaveof|replicaof):calls=[1-9]");
 
   private record Run(String id, boolean isRestart, Start start) {}
 
@@ -63,7 +61,7 @@ final class ServerStarts {
   /** A server's first start has a role, through which the supervisors find it. */
   private synchronized void judge(Endpoint node, NodeInfo info) {
     noteRun(node, info);
-    if (!ROLE_CHANGE.matcher(info.text()).find()) {
+    if (NodeFacts.of(info).upstream().replicaOfCalls() == 0) {
       boolean hasRole = info.primary().map(Endpoint::isReachable).orElse(true);
       runs.computeIfPresent(
           node,
