@@ -167,7 +167,15 @@ record ModeClient(SupervisorClient supervisor, String name, Progress progress) {
         }
       }
     }
-    return settled();
+    try {
+      return settled();
+    } catch (CommandFailedException e) {
+      // The supervisors go on without this command.
+      throw new CommandFailedException(
+          CommandFailedException.IN_DOUBT,
+          "the change to the role %s may still take effect: %s"
+              .formatted(role.wireName(), e.text()));
+    }
   }
 
   /**
