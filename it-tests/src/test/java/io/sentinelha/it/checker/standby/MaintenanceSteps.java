@@ -48,10 +48,12 @@ record MaintenanceSteps(
     }
   }
 
-  /** Whether the source can forget the replication ID of the standby's data in this step. */
+  /** Whether this step can leave no replication ID and offset that both sites know. */
   private boolean mayHideHistory(Maintenance step) {
     return switch (step) {
-      case RESTART_SOURCE, RESTART_EVERYTHING ->
+      case RESTART_EVERYTHING ->
+          standby.shape.isAppendOnly() || mayHideHistory(Maintenance.RESTART_SOURCE);
+      case RESTART_SOURCE ->
           source.shape.isAppendOnly() || source.shape.server() == SiteServer.REDIS_6;
       case SOURCE_SWITCHOVERS -> !source.shape.isSentinelHa();
       default -> false;

@@ -136,14 +136,21 @@ record OutcomeSteps(
     standby.awaitSeen(head);
 
     CommandResult result = pair.attempt("promote --yes");
-    if (result.status() == 0) {
-      requirePrimary();
-    } else {
+    if (result.status() != 0) {
       require(
           result.output().contains(":" + head.port),
           "promote refuses without showing the fullest copy: " + result.output());
       clients.requireOn(List.of(head));
+      if (standby.master() != head) {
+        SitePair.succeeded(
+            pair.attempt(
+                standby,
+                List.of(
+                    "switchover", SiteConfigs.NAME, "--to", "127.0.0.1:" + head.port, "--yes")));
+      }
+      pair.run("promote --force --yes");
     }
+    requirePrimary();
   }
 
   private void rebuildSource() throws IOException, InterruptedException {
