@@ -85,6 +85,15 @@ public record Generations(Marks marks, GroupRole role) {
     return own() > other ? Newer.THIS_SITE : Newer.OTHER_SITE;
   }
 
+  /** Whether this site has taken over, and nothing shows that the other one has done so since. */
+  public boolean hasLastKnownTakeover(Map<String, String> report) {
+    return switch (newer(report)) {
+      case THIS_SITE -> true;
+      case UNKNOWN -> own() > 0 && own() >= seen();
+      case OTHER_SITE, NEITHER -> false;
+    };
+  }
+
   /** What a link reports, given the replies of the source's Sentinels to SENTINEL MASTER. */
   public static Map<String, String> report(List<Map<String, String>> published) {
     return published.stream()

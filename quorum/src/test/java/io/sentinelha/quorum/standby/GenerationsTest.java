@@ -53,6 +53,23 @@ final class GenerationsTest {
   }
 
   @Test
+  void aTakeoverCountsAlthoughTheOtherSiteCannotTellItsGeneration() {
+    Generations aborted = change(FIRST, Map.of(), Kind.PRIMARY);
+    Generations promoted = takeOver(FIRST, reportOn(aborted));
+
+    assertThat(promoted.newer(reportOn(aborted))).isEqualTo(Newer.UNKNOWN);
+    assertThat(promoted.hasLastKnownTakeover(reportOn(aborted))).isTrue();
+    assertThat(aborted.hasLastKnownTakeover(reportOn(promoted))).isFalse();
+  }
+
+  @Test
+  void aTakeoverCountsAlthoughTheOtherSiteHasResumedUnseen() {
+    Generations resumed = change(FIRST, Map.of(), Kind.STOPPED, Kind.PRIMARY);
+
+    assertThat(takeOver(FIRST, reportOn(FIRST)).hasLastKnownTakeover(reportOn(resumed))).isTrue();
+  }
+
+  @Test
   void aSiteThatPublishesNothingIsOlderUntilItHasFollowed() {
     Generations site = takeOver(FIRST, Map.of());
     assertThat(site.newer(Map.of())).isEqualTo(Newer.THIS_SITE);

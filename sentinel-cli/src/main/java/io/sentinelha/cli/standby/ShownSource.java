@@ -2,7 +2,6 @@ package io.sentinelha.cli.standby;
 
 import io.sentinelha.cli.client.SupervisorClient;
 import io.sentinelha.quorum.standby.DiscardConsent;
-import io.sentinelha.quorum.standby.Generations;
 import io.sentinelha.quorum.standby.SourceFacts;
 import java.util.List;
 import java.util.Optional;
@@ -31,13 +30,13 @@ record ShownSource(ModeClient group, ModeStatus status) {
             && group.all().stream().map(group::statusAt).anyMatch(this::isNewer);
     return isNewer
         ? Optional.of(
-            "This group became the primary later than the source, so it has the newer data, unless that was a drill")
+            "This group became the primary later than the source, as far as its supervisors know. So it has the newer data, unless that was a drill")
         : Optional.empty();
   }
 
   private boolean isNewer(ModeStatus own) {
     return own.generations()
-        .filter(generations -> generations.newer(status.fields()) == Generations.Newer.THIS_SITE)
+        .filter(generations -> generations.hasLastKnownTakeover(status.fields()))
         .isPresent();
   }
 
