@@ -28,6 +28,7 @@ final class ArchitectureTest {
           "io.sentinelha.core.status.Finding",
           "io.sentinelha.core.status.HealthReport",
           "io.sentinelha.core.status.HealthVerdict",
+          "io.sentinelha.core.status.LosslessState",
           "io.sentinelha.core.status.Overview",
           "io.sentinelha.core.status.Controls",
           "io.sentinelha.core.status.health.RoleChecks",
