@@ -63,14 +63,25 @@ final class TrueCopyTest {
   /** The steps share their processes, whose start takes most of the time. */
   @Test
   void standbyStaysATrueCopyOrSaysSo() throws Exception {
+    site.ok(group.master(), "CONFIG SET replica-read-only no");
+    assertThat(operator.refused("follow")).contains("replica-read-only yes");
+    site.ok(group.master(), "CONFIG SET replica-read-only yes");
     operator.run("follow");
     assertThat(site.info(master, "sync_full")).isEqualTo("1");
 
+    writableHeadIsReported();
     skippedCommandNeedsAFullSync();
     proxyWithAnotherSourceForwardsNothing();
     changedPasswordIsReportedWhileTheLinkIsUp();
     sourceShutsDownWithoutWaitingForTheLink();
     writeToAMissingDatabaseStopsTheLink();
+  }
+
+  private void writableHeadIsReported() throws IOException {
+    site.ok(group.master(), "CONFIG SET replica-read-only no");
+    awaitStatus("standby-writable");
+    site.ok(group.master(), "CONFIG SET replica-read-only yes");
+    Waits.until("the finding ends", () -> !status().contains("standby-writable"));
   }
 
   private void skippedCommandNeedsAFullSync() throws IOException {

@@ -13,6 +13,9 @@ import io.sentinelha.cli.client.SupervisorClient;
 import io.sentinelha.quorum.standby.GroupRole.Kind;
 import io.sentinelha.quorum.standby.LinkStatus;
 import io.sentinelha.quorum.standby.SourceFacts;
+import io.sentinelha.resp.RespValue;
+import io.sentinelha.resp.client.RespClient;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -167,6 +170,9 @@ final class FollowCommand extends ClientCommand {
       if (!obstacles.isEmpty()) {
         throw new CommandFailedException("nothing was changed:\n" + String.join("\n", obstacles));
       }
+      if (!isForced && !status.role().isStandby()) {
+        nodes.all().forEach(this::requireReadOnly);
+      }
       long keys =
           nodes.all().stream()
               .mapToLong(n -> n.facts().keyspace().keysIn(Optional.empty()))
@@ -195,6 +201,23 @@ final class FollowCommand extends ClientCommand {
                     doubt.isPresent() ? " --force" : ""));
       }
       return Optional.of(loss);
+    }
+  }
+
+  /** The supervisors name the head as the master, so only this setting keeps its writers out. */
+  private void requireReadOnly(NodeConnection node) {
+    try {
+      List<RespValue> setting =
+          node.attempt("CONFIG", "GET", "replica-read-only")
+              .map(RespClient::elements)
+              .orElse(List.of());
+      if (setting.stream().map(RespClient::text).anyMatch("no"::equals)) {
+        throw new CommandFailedException(
+            "nothing was changed: in a standby, %s would take writes that the source never gets. Run 'sentinel set-server %s replica-read-only yes' first"
+                .formatted(node.address(), master.get()));
+      }
+    } catch (IOException e) {
+      throw NodeConnection.failure(node.address().toString(), e);
     }
   }
 

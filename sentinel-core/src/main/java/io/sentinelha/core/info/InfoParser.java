@@ -114,6 +114,7 @@ final class InfoParser {
             is("master_link_status", "up"),
             is("master_link_status", "down"),
             common.isSyncing(),
+            is("slave_read_only", "0"),
             count("master_sync_read_bytes"),
             count("master_sync_total_bytes"),
             calls("replicaof") + calls("slaveof")),

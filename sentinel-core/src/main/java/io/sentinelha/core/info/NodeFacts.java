@@ -172,6 +172,7 @@ public record NodeFacts(
    * @param host as the node spells it
    * @param isLinkDown false for a master, as is {@code isLinkUp}
    * @param isSyncing whether it is receiving a full sync
+   * @param isWritable whether it takes writes although it is a replica
    * @param syncTotalBytes 0 if the master streams its snapshot
    * @param replicaOfCalls also as SLAVEOF; only the section {@code commandstats} has them
    */
@@ -181,6 +182,7 @@ public record NodeFacts(
       boolean isLinkUp,
       boolean isLinkDown,
       boolean isSyncing,
+      boolean isWritable,
       long syncReadBytes,
       long syncTotalBytes,
       long replicaOfCalls) {}

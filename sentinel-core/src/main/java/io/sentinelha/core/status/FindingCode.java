@@ -171,6 +171,10 @@ public enum FindingCode {
       Section.STANDBY,
       "A node of the standby could not run a command of the source, so their data differs.",
       "Make the nodes support the command, and [start a full sync](standby-reference.md#a-skipped-command)."),
+  STANDBY_WRITABLE(
+      Section.STANDBY,
+      "A node of the standby takes writes, which the source never gets.",
+      "Set `replica-read-only yes`. If clients have written there, [start a full sync](standby-reference.md#a-writable-standby)."),
   STANDBY_LOGIN(
       Section.STANDBY,
       "A link's new connections to the source fail, as after a change of its password.",

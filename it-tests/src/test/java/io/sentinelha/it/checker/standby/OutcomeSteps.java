@@ -116,6 +116,13 @@ record OutcomeSteps(
   }
 
   private void followBack() throws IOException, InterruptedException {
+    if (source.shape.has(SourceTrait.WRITABLE_REPLICA)) {
+      String remedy = "set-server " + SiteConfigs.NAME + " replica-read-only yes";
+      require(
+          pair.reversed().attempt("follow --discard --yes").output().contains(remedy),
+          "follow makes a standby that takes writes");
+      require(pair.attempt(source, List.of(remedy.split(" "))).status() == 0, "the remedy fails");
+    }
     pair.reversed().run("follow --discard --yes");
     new CopyVerdict(pair.reversed()).requireFollowing();
   }

@@ -2,6 +2,7 @@ package io.sentinelha.core.status.health;
 
 import io.sentinelha.core.engine.StandbyDetails;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.core.info.NodeFacts;
 import io.sentinelha.core.status.Finding;
 import io.sentinelha.core.status.FindingCode;
 import io.sentinelha.core.status.Remedy;
@@ -25,6 +26,7 @@ record LinkFindings(MasterFacts facts, PrimaryView master, StandbyDetails detail
     return Stream.of(
             check.wrongSource(),
             check.skipped().or(check::incomplete),
+            check.writable(),
             check.login(),
             check.fullSync())
         .flatMap(Optional::stream)
@@ -88,6 +90,22 @@ record LinkFindings(MasterFacts facts, PrimaryView master, StandbyDetails detail
                 + " lacks data",
             "see its log for the command, and set the standby up with servers that support it."
                 + " Only a full sync from the source brings the missing data"));
+  }
+
+  private Optional<Finding> writable() {
+    return master
+        .nodes()
+        .filter(node -> !node.isDown() && NodeFacts.of(node).upstream().isWritable())
+        .findFirst()
+        .map(
+            node ->
+                FindingCode.STANDBY_WRITABLE.warning(
+                    node.address()
+                        + " takes writes that the source never gets, so their data may differ",
+                    Remedy.of(
+                            "make the nodes read-only, and then start a full sync if clients have written there: ")
+                        .then(
+                            facts.commands().sentinel("set-server", "replica-read-only", "yes"))));
   }
 
   private Optional<Finding> login() {
