@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
@@ -87,15 +88,19 @@ final class SourceWatcher {
         master, List.of(), facts("it has not answered yet"), 0, List.of(), Map.of(), List.of());
   }
 
-  /** One survey runs at a time. */
-  CompletableFuture<SourceSurvey> survey(long inEpoch) {
+  /**
+   * One survey runs at a time.
+   *
+   * @param inUse the servers from which the link replicates
+   */
+  CompletableFuture<SourceSurvey> survey(long inEpoch, Set<String> inUse) {
     roleEpoch = inEpoch;
     long began = transport.nowMillis();
     return all(sentinels.values().stream().map(this::askSentinel).toList())
         .thenCompose(this::askMaster)
         .thenCompose(
             found ->
-                all(replicasOf(found).stream().map(this::info).toList())
+                all(replicasOf(found, inUse).stream().map(this::info).toList())
                     .thenApply(infos -> summarize(found, infos, began)))
         .thenCompose(traits::complete);
   }
@@ -178,13 +183,16 @@ final class SourceWatcher {
    * Without a Sentinel, the master lists the replicas. Without either, a replica is known only
    * while its connection lasts, because its address may then pass to another program.
    */
-  private List<HostPort> replicasOf(Optional<Master> found) {
+  private List<HostPort> replicasOf(Optional<Master> found, Set<String> inUse) {
     if (!hasSentinel) {
-      replicas =
+      List<HostPort> listed =
           found
               .filter(listing -> sentinels.isEmpty() || listing.info.isMaster())
               .map(listing -> listing.info.replicas())
               .orElseGet(() -> replicas.stream().filter(at -> server(at).isLoggedIn()).toList());
+      // The master may list it under another address, and its shutdown waits for the link.
+      Stream<HostPort> used = replicas.stream().filter(at -> inUse.contains(at.toString()));
+      replicas = Stream.concat(listed.stream(), used).distinct().toList();
     }
     for (HostPort address : List.copyOf(servers.keySet())) {
       if (!replicas.contains(address) && !master.equals(Optional.of(address))) {

@@ -30,6 +30,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -146,8 +147,10 @@ public final class StandbyLink {
     watcher.tick();
     if (!isSurveying && now - surveyedAt >= (isStandby ? SURVEY_MILLIS : IDLE_SURVEY_MILLIS)) {
       isSurveying = true;
+      Set<String> inUse =
+          sessions.stream().flatMap(s -> s.server().stream()).collect(Collectors.toSet());
       watcher
-          .survey(roleEpoch)
+          .survey(roleEpoch, inUse)
           .whenComplete((found, failure) -> onSurvey(Optional.ofNullable(found), failure));
     }
     if (!sessions.isEmpty() && permit.get().isEmpty()) {
