@@ -117,7 +117,7 @@ final class InfoParser {
             is("slave_read_only", "0"),
             count("master_sync_read_bytes"),
             count("master_sync_total_bytes"),
-            calls("replicaof") + calls("slaveof")),
+            successfulCalls("replicaof") + successfulCalls("slaveof")),
         new Lossless(
             common.report(),
             find("master_awaits_replicas"),
@@ -180,8 +180,11 @@ final class InfoParser {
     return value.equals(fields.get(field));
   }
 
-  private long calls(String command) {
-    return count(find("cmdstat_" + command).flatMap(value -> part(value, "calls")));
+  /** The supervisors test their permissions with calls that fail, and the server counts those. */
+  private long successfulCalls(String command) {
+    Optional<String> stats = find("cmdstat_" + command);
+    return count(stats.flatMap(value -> part(value, "calls")))
+        - count(stats.flatMap(value -> part(value, "failed_calls")));
   }
 
   private long count(String field) {

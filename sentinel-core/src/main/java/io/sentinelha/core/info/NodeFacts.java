@@ -174,7 +174,8 @@ public record NodeFacts(
    * @param isSyncing whether it is receiving a full sync
    * @param isWritable whether it takes writes although it is a replica
    * @param syncTotalBytes 0 if the master streams its snapshot
-   * @param replicaOfCalls also as SLAVEOF; only the section {@code commandstats} has them
+   * @param replicaOfCalls those that succeeded, also as SLAVEOF; only the section {@code
+   *     commandstats} has them
    */
   public record Upstream(
       boolean isReplicating,

@@ -84,6 +84,8 @@ final class WritePathProbeTest {
     NO_ROLE + ", '', IN_EFFECT",
     "role:master, '', NOT_IN_EFFECT",
     "role:slave master_host:10.0.0.2 master_port:6379, '', NOT_IN_EFFECT",
+    NO_ROLE + ", 'cmdstat_slaveof:calls=3,failed_calls=3', IN_EFFECT",
+    "role:master, 'cmdstat_slaveof:calls=3,failed_calls=3', NOT_IN_EFFECT",
     "role:master, cmdstat_slaveof:calls=1, UNVERIFIED",
     NO_ROLE + ", cmdstat_replicaof:calls=1, UNVERIFIED"
   })
