@@ -3,7 +3,7 @@ package io.sentinelha.resp;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -42,6 +42,16 @@ public final class RespReader {
    *     read any further
    */
   public Optional<RespValue> read(ByteBuf in) throws ProtocolException {
+    ByteBuffer readable = in.nioBuffer();
+    try {
+      return read(readable);
+    } finally {
+      in.readerIndex(in.writerIndex() - readable.remaining());
+    }
+  }
+
+  /** The same from the buffer's position, for a short process that should not start Netty. */
+  public Optional<RespValue> read(ByteBuffer in) throws ProtocolException {
     while (true) {
       int depth = open.size();
       RespValue value = readPart(in);
@@ -77,13 +87,13 @@ public final class RespReader {
   }
 
   /** A value without parts; null when bytes are missing or an aggregate was opened. */
-  private @Nullable RespValue readPart(ByteBuf in) throws ProtocolException {
-    int start = in.readerIndex();
+  private @Nullable RespValue readPart(ByteBuffer in) throws ProtocolException {
+    int start = in.position();
     int end = lineEnd(in, start);
     if (end < 0) {
       return null;
     }
-    char type = (char) in.getByte(start);
+    char type = (char) in.get(start);
     RespValue value;
     switch (type) {
       case '$', '=', '!' -> {
@@ -108,8 +118,8 @@ public final class RespReader {
     return value;
   }
 
-  private RespValue scalar(ByteBuf in, char type, int start, int end) throws ProtocolException {
-    String line = in.toString(start + 1, end - start - 1, UTF_8);
+  private RespValue scalar(ByteBuffer in, char type, int start, int end) throws ProtocolException {
+    String line = text(in, start + 1, end - start - 1);
     RespValue value = ScalarParser.parse(type, line);
     if (value == null) {
       throw error("not a RESP value: '" + type + "' and " + line.length() + " characters");
@@ -117,26 +127,22 @@ public final class RespReader {
     return value;
   }
 
-  private @Nullable RespValue readBulk(ByteBuf in, char type, int from, int length)
+  private @Nullable RespValue readBulk(ByteBuffer in, char type, int from, int length)
       throws ProtocolException {
     int end = from + length;
-    if (in.writerIndex() - CRLF_LENGTH < end) {
+    if (in.limit() - CRLF_LENGTH < end) {
       return null;
     }
-    if (in.getByte(end) != '\r' || in.getByte(end + 1) != '\n') {
+    if (in.get(end) != '\r' || in.get(end + 1) != '\n') {
       throw error("bulk string of " + length + " bytes does not end with CRLF");
     }
     RespValue value;
     if (type == '$') {
-      byte[] content = new byte[length];
-      in.getBytes(from, content);
-      value = new RespValue.Bulk(Bytes.adopt(content));
+      value = new RespValue.Bulk(Bytes.adopt(bytes(in, from, length)));
     } else if (type == '!') {
-      value = new RespValue.ErrorReply(in.toString(from, length, UTF_8));
-    } else if (length >= 4 && in.getByte(from + 3) == ':') {
-      value =
-          new RespValue.Verbatim(
-              in.toString(from, 3, UTF_8), in.toString(from + 4, length - 4, UTF_8));
+      value = new RespValue.ErrorReply(text(in, from, length));
+    } else if (length >= 4 && in.get(from + 3) == ':') {
+      value = new RespValue.Verbatim(text(in, from, 3), text(in, from + 4, length - 4));
     } else {
       throw error("verbatim string without a format");
     }
@@ -145,27 +151,30 @@ public final class RespReader {
   }
 
   /** Index of the line's carriage return; negative while the line has not arrived. */
-  private int lineEnd(ByteBuf in, int start) throws ProtocolException {
-    int known = in.writerIndex();
+  private int lineEnd(ByteBuffer in, int start) throws ProtocolException {
+    int known = in.limit();
     int bound = (int) Math.min(known, (long) start + limits.lineBytes() + 1);
-    int end = in.indexOf(start + searched, bound, (byte) '\n');
-    if (end < 0) {
+    int end = start + searched;
+    while (end < bound && in.get(end) != '\n') {
+      end++;
+    }
+    if (end >= bound) {
       if (bound - start > limits.lineBytes()) {
         throw error("line of more than " + limits.lineBytes() + " bytes");
       }
       searched = bound - start;
       return -1;
     }
-    if (end - 1 <= start || in.getByte(end - 1) != '\r') {
+    if (end - 1 <= start || in.get(end - 1) != '\r') {
       throw error("line is empty or does not end with CRLF");
     }
     return end - 1;
   }
 
   /** Parses a length or element count. If {@code nullable}, -1 stands for null. */
-  private int length(ByteBuf in, int start, int end, int max, boolean nullable)
+  private int length(ByteBuffer in, int start, int end, int max, boolean nullable)
       throws ProtocolException {
-    byte[] text = ByteBufUtil.getBytes(in, start + 1, end - start - 1);
+    byte[] text = bytes(in, start + 1, end - start - 1);
     long length =
         DecimalLongs.isNumber(text, 0, text.length)
             ? DecimalLongs.parse(text, 0, text.length)
@@ -192,9 +201,19 @@ public final class RespReader {
     open.push(new Aggregate(type, (int) items));
   }
 
-  private void consume(ByteBuf in, int end) {
-    consumed += end - in.readerIndex();
-    in.readerIndex(end);
+  private static byte[] bytes(ByteBuffer in, int from, int length) {
+    byte[] content = new byte[length];
+    in.get(from, content);
+    return content;
+  }
+
+  private static String text(ByteBuffer in, int from, int length) {
+    return new String(bytes(in, from, length), UTF_8);
+  }
+
+  private void consume(ByteBuffer in, int end) {
+    consumed += end - in.position();
+    in.position(end);
     searched = 0;
   }
 

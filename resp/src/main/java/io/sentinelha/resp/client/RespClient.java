@@ -1,7 +1,5 @@
 package io.sentinelha.resp.client;
 
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.ProtocolException;
 import io.sentinelha.resp.ReplyLimits;
@@ -14,6 +12,7 @@ import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
+import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,9 +32,10 @@ public final class RespClient implements AutoCloseable {
   private int callMillis = 2_000;
 
   private final InputStream in;
-  private final ByteBuf buffer = Unpooled.buffer(CHUNK);
   private final RespReader reader = new RespReader(ReplyLimits.DEFAULT);
-  private final byte[] chunk = new byte[CHUNK];
+
+  /** The unread bytes lie between its position and its limit. */
+  private ByteBuffer buffer = ByteBuffer.allocate(CHUNK).flip();
 
   public RespClient(int port, int connectMillis) throws IOException {
     this(LOOPBACK, port, connectMillis);
@@ -109,9 +109,8 @@ public final class RespClient implements AutoCloseable {
       while (true) {
         Optional<RespValue> reply = reader.read(buffer);
         if (reply.isPresent()) {
-          buffer.discardSomeReadBytes();
-          if (!buffer.isReadable() && buffer.capacity() > MAX_IDLE_BYTES) {
-            buffer.clear().capacity(CHUNK);
+          if (!buffer.hasRemaining() && buffer.capacity() > MAX_IDLE_BYTES) {
+            buffer = ByteBuffer.allocate(CHUNK).flip();
           }
           return reply.get();
         }
@@ -120,14 +119,26 @@ public final class RespClient implements AutoCloseable {
           throw new SocketTimeoutException("no reply within " + millis + " ms");
         }
         socket.setSoTimeout((int) left);
-        int count = in.read(chunk);
+        makeSpace();
+        int count = in.read(buffer.array(), buffer.limit(), CHUNK);
         if (count < 0) {
           throw new IOException("connection closed by the other end");
         }
-        buffer.writeBytes(chunk, 0, count);
+        buffer.limit(buffer.limit() + count);
       }
     } catch (ProtocolException e) {
       throw new IOException(e);
+    }
+  }
+
+  /** Makes space for a chunk after the unread bytes. */
+  private void makeSpace() {
+    if (buffer.position() > 0) {
+      buffer.compact().flip();
+    }
+    int unread = buffer.limit();
+    if (buffer.capacity() - unread < CHUNK) {
+      buffer = ByteBuffer.allocate(unread + unread / 4 + CHUNK).put(buffer).flip();
     }
   }
 
