@@ -50,6 +50,7 @@
     <errorprone.args>-XepDisableWarningsInGeneratedCode</errorprone.args>
 
     <archunit.version>1.5.0</archunit.version>
+    <asm.version>9.9.1</asm.version>
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>
     <errorprone.version>2.42.0</errorprone.version>
@@ -292,6 +293,11 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
           <version>3.11.0</version>
+        </plugin>
+        <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>exec-maven-plugin</artifactId>
+          <version>3.5.0</version>
         </plugin>
       </plugins>
     </pluginManagement>
