@@ -101,7 +101,7 @@ record Training(List<String> java, Path directory) {
               "status",
               "doctor --json",
               "switchover --yes " + JvmGroup.NAME,
-              "what-if",
+              "what-if --profile /dev/null",
               "history",
               "explain",
               "status --help")) {

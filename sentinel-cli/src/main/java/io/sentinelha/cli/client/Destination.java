@@ -46,18 +46,21 @@ record Destination(List<Endpoint> supervisors, Profile profile, Source source) {
           profile,
           option.isPresent() ? Source.OPTION : Source.VARIABLE);
     }
-    Profile profile =
-        defaultFile(environment).filter(Files::exists).map(Profile::read).orElse(Profile.NONE);
+    Optional<Path> file = defaultFile(environment).filter(Files::exists);
+    if (file.isEmpty()) {
+      return new Destination(given, Profile.NONE, Source.NONE);
+    }
+    Profile profile = Profile.read(file.get());
     boolean namesNone =
         hosts.isEmpty()
             && port.isEmpty()
             && variable(environment, SupervisorAddresses.VARIABLE).isEmpty();
     List<Endpoint> listed = profile.supervisors(Optional.empty());
-    if (listed.isEmpty() && !profile.equals(Profile.NONE)) {
+    if (listed.isEmpty()) {
       throw new IllegalArgumentException(
           "profile " + profile.file() + ": the default profile needs a 'supervisors' line");
     }
-    List<Endpoint> supervisors = namesNone && !listed.isEmpty() ? listed : given;
+    List<Endpoint> supervisors = namesNone ? listed : given;
     return listed.containsAll(supervisors)
         ? new Destination(supervisors, profile, Source.DEFAULT_FILE)
         : new Destination(supervisors, Profile.NONE, Source.NONE);

@@ -5,8 +5,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import io.sentinelha.core.engine.TextValidator;
 import java.io.PrintWriter;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -17,10 +15,6 @@ import java.util.TreeMap;
 
 /** Prints command results as text tables or as JSON. */
 public final class ResultPrinter {
-
-  /** Always prints milliseconds, so that columns line up. */
-  public static final DateTimeFormatter TIME =
-      DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z'").withZone(ZoneOffset.UTC);
 
   private ResultPrinter() {}
 
@@ -75,7 +69,8 @@ public final class ResultPrinter {
     for (List<String> row : rows) {
       StringBuilder line = new StringBuilder();
       for (int i = 0; i < widths.length; i++) {
-        line.append(String.format("%-" + Math.max(1, widths[i]) + "s  ", row.get(i)));
+        line.append(row.get(i))
+            .append(" ".repeat(Math.max(1, widths[i]) - row.get(i).length() + 2));
       }
       out.println(line.toString().stripTrailing());
     }

@@ -5,8 +5,8 @@ import io.sentinelha.cli.client.ClientCommand;
 import io.sentinelha.cli.client.CommandFailedException;
 import io.sentinelha.cli.client.MasterName;
 import io.sentinelha.cli.client.Poll;
-import io.sentinelha.cli.client.ResultPrinter;
 import io.sentinelha.cli.client.SupervisorConnection;
+import io.sentinelha.cli.client.Timestamps;
 import io.sentinelha.core.engine.TextValidator;
 import java.time.Duration;
 import java.time.Instant;
@@ -77,7 +77,7 @@ public final class EventsCommand extends ClientCommand {
   }
 
   private String line(SupervisorConnection.Event event) {
-    String time = ResultPrinter.TIME.format(Instant.now());
+    String time = Timestamps.TIME.format(Instant.now());
     return wantsJson()
         ? JsonNodeFactory.instance
             .objectNode()

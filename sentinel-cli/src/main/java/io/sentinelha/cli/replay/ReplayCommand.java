@@ -1,6 +1,6 @@
 package io.sentinelha.cli.replay;
 
-import static io.sentinelha.cli.client.ResultPrinter.TIME;
+import static io.sentinelha.cli.client.Timestamps.TIME;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
