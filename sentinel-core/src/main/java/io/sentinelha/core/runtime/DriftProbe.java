@@ -15,6 +15,8 @@ import io.sentinelha.core.status.Precheck;
 import io.sentinelha.core.status.RemedyCommands;
 import io.sentinelha.core.status.nodeconfig.DriftFindings;
 import io.sentinelha.core.status.nodeconfig.DriftFindings.NodeReplies;
+import io.sentinelha.core.status.nodeconfig.RefusedReadings;
+import io.sentinelha.core.status.nodeconfig.RefusedReadings.Refusal;
 import io.sentinelha.core.status.nodeconfig.SettingDrift.NodeSettings;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -60,12 +62,14 @@ final class DriftProbe {
   }
 
   /**
-   * @param silent the nodes that did not answer; an error counts as an answer
+   * @param silent the nodes that did not answer
+   * @param refused present if nodes refuse the queries, and the operator has not accepted that
    */
   private record Result(
       long at,
       List<Endpoint> compared,
       Set<Endpoint> silent,
+      Optional<Finding> refused,
       AcceptedDifferences accepted,
       List<Finding> findings) {}
 
@@ -153,7 +157,17 @@ final class DriftProbe {
   private CompletableFuture<?> read(PrimaryView group, Observations observed) {
     long at = clock.getAsLong();
     Set<Endpoint> silent = ConcurrentHashMap.newKeySet();
-    return compare(group, true, silent::add, drift(group, observed)::findings)
+    Set<Refusal> refusals = ConcurrentHashMap.newKeySet();
+    Consumer<Refusal> onFailure =
+        failure -> {
+          if (failure.isLasting()) {
+            refusals.add(failure);
+          } else {
+            silent.add(failure.node());
+          }
+        };
+    DriftFindings drift = drift(group, observed);
+    return compare(group, true, onFailure, drift::findings)
         .thenAccept(
             findings ->
                 results.put(
@@ -162,6 +176,7 @@ final class DriftProbe {
                         at,
                         addresses(group),
                         silent,
+                        new RefusedReadings(drift.commands(), drift.accepted()).of(refusals),
                         group.settings().acceptedDifferences(),
                         findings)));
   }
@@ -193,7 +208,7 @@ final class DriftProbe {
             .sorted()
             .collect(Collectors.joining(", "));
     if (comparable(group).isEmpty() || (silent.isEmpty() && wasRead(group, millis))) {
-      return Optional.empty();
+      return current(group).flatMap(Result::refused);
     }
     return Optional.of(
         FindingCode.NOT_COMPARED.warning(
@@ -209,7 +224,7 @@ final class DriftProbe {
   }
 
   CompletableFuture<List<Precheck.Item>> precheck(PrimaryView group, Observations observed) {
-    return compare(group, false, silent -> {}, drift(group, observed)::precheck);
+    return compare(group, false, failure -> {}, drift(group, observed)::precheck);
   }
 
   private static DriftFindings drift(PrimaryView group, Observations observed) {
@@ -239,10 +254,10 @@ final class DriftProbe {
   private <T> CompletableFuture<List<T>> compare(
       PrimaryView group,
       boolean withUsers,
-      Consumer<Endpoint> onSilence,
+      Consumer<Refusal> onFailure,
       BiFunction<NodeReplies, List<NodeReplies>, List<T>> comparison) {
     List<CompletableFuture<NodeReplies>> asked =
-        comparable(group).stream().map(node -> ask(node, withUsers, onSilence)).toList();
+        comparable(group).stream().map(node -> ask(node, withUsers, onFailure)).toList();
     if (asked.isEmpty()) {
       return CompletableFuture.completedFuture(List.of());
     }
@@ -255,11 +270,11 @@ final class DriftProbe {
   }
 
   private CompletableFuture<NodeReplies> ask(
-      NodeView node, boolean withUsers, Consumer<Endpoint> onSilence) {
-    return query(node, SETTINGS, onSilence)
+      NodeView node, boolean withUsers, Consumer<Refusal> onFailure) {
+    return query(node, SETTINGS, onFailure)
         .thenCombine(
             withUsers
-                ? query(node, USERS, onSilence)
+                ? query(node, USERS, onFailure)
                 : CompletableFuture.completedFuture(List.<String>of()),
             (pairs, users) -> {
               Map<String, String> settings = new HashMap<>();
@@ -277,13 +292,14 @@ final class DriftProbe {
   }
 
   private CompletableFuture<List<String>> query(
-      NodeView node, List<String> command, Consumer<Endpoint> onSilence) {
+      NodeView node, List<String> command, Consumer<Refusal> onFailure) {
     return nodes
         .ask(node, command)
         .thenApply(
             answer -> {
-              if (answer.value().isEmpty() && answer.error().isEmpty()) {
-                onSilence.accept(node.address());
+              if (answer.value().isEmpty()) {
+                onFailure.accept(
+                    new Refusal(node.address(), command.get(0), answer.error().orElse("")));
               }
               return answer.value().orElse(List.of());
             });

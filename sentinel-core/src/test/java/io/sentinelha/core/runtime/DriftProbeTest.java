@@ -88,10 +88,12 @@ final class DriftProbeTest {
   }
 
   @Test
-  void aNodeWithoutConfigIsNoLastingWarning() {
+  void aNodeWithoutConfigDoesNotCountAsHealthy() {
     reply.complete(new Answer<>(Optional.empty(), Optional.of("ERR unknown command")));
     refresh().join();
 
-    assertThat(unchecked()).isEmpty();
+    assertThat(unchecked())
+        .hasSize(GROUPS)
+        .allMatch(text -> text.contains("cannot run ACL and CONFIG"));
   }
 }
