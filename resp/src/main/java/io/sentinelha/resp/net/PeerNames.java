@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +50,18 @@ public record PeerNames(List<String> expected, boolean verifiesHost) {
       throw new IllegalArgumentException("accepts DNS names only, not IP addresses");
     }
     return names;
+  }
+
+  /**
+   * Why an outgoing connection to this host would refuse the certificate; empty if it would not.
+   */
+  public Optional<String> mismatch(X509Certificate certificate, String host) {
+    try {
+      verify(certificate, host);
+      return Optional.empty();
+    } catch (CertificateException e) {
+      return Optional.of(String.valueOf(e.getMessage()));
+    }
   }
 
   boolean isEnabled() {

@@ -15,6 +15,7 @@ import io.sentinelha.resp.net.CertificateValidity.Stage;
 import io.sentinelha.resp.net.TlsSettings;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -22,8 +23,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +44,7 @@ final class CertificateWatcher implements AutoCloseable {
 
   private static final long TICK_MILLIS = 500;
   private static final int HANDSHAKES_PER_TICK = 5;
+  private static final long AWAITED_MILLIS = 1_000;
   private static final long ROUTINE_MILLIS = 300_000;
 
   /** While a finding waits for a renewal, and for this supervisor's files. */
@@ -56,7 +60,8 @@ final class CertificateWatcher implements AutoCloseable {
           1, new DefaultThreadFactory("certificates", true), NioIoHandler.newFactory());
   private final HandshakeProbe probe;
   private final Map<Endpoint, Handshake> handshakes = new ConcurrentHashMap<>();
-  private final Map<Endpoint, Long> triedAt = new HashMap<>();
+  private final Map<Endpoint, Map<String, String>> nodeSettings = new ConcurrentHashMap<>();
+  private final Map<Endpoint, Long> triedAt = new ConcurrentHashMap<>();
   private final Map<Endpoint, String> logged = new HashMap<>();
   private volatile Map<String, List<X509Certificate>> own = Map.of();
 
@@ -93,26 +98,64 @@ final class CertificateWatcher implements AutoCloseable {
     return own;
   }
 
+  /** The last known {@code tls-} settings of each connected node, without passphrases. */
+  Map<Endpoint, Map<String, String>> nodeSettings() {
+    return Collections.unmodifiableMap(nodeSettings);
+  }
+
+  /**
+   * Takes a node's reply to CONFIG GET. The last handshake says nothing about changed settings, so
+   * it is repeated.
+   *
+   * @param isAwaited whether to repeat it now, and complete after it, instead of in its turn
+   */
+  CompletableFuture<?> onSettings(Endpoint node, List<String> pairs, boolean isAwaited) {
+    Map<String, String> current = new HashMap<>();
+    for (int i = 0; i + 1 < pairs.size(); i += 2) {
+      if (pairs.get(i).startsWith("tls-") && !pairs.get(i).endsWith("-pass")) {
+        current.put(pairs.get(i), pairs.get(i + 1));
+      }
+    }
+    CompletableFuture<Boolean> done = new CompletableFuture<>();
+    if (linksUseTls && !current.isEmpty() && !current.equals(nodeSettings.put(node, current))) {
+      triedAt.remove(node);
+      if (isAwaited) {
+        shakeHands(node, () -> done.complete(true));
+        return done.completeOnTimeout(false, AWAITED_MILLIS, TimeUnit.MILLISECONDS);
+      }
+    }
+    done.complete(false);
+    return done;
+  }
+
   private void tick() {
     // A server that was disconnected may return with another certificate.
     Set<Endpoint> connected = connected(view.get());
     handshakes.keySet().retainAll(connected);
+    nodeSettings.keySet().retainAll(connected);
     triedAt.keySet().retainAll(connected);
     logged.keySet().retainAll(connected);
+    Map<Endpoint, Long> order =
+        new HashMap<>(triedAt); // Other threads must not change it in the sort.
     List<Endpoint> due =
         connected.stream()
             .filter(this::isDue)
-            .sorted(Comparator.comparing(target -> triedAt.getOrDefault(target, Long.MIN_VALUE)))
+            .sorted(Comparator.comparing(target -> order.getOrDefault(target, Long.MIN_VALUE)))
             .limit(HANDSHAKES_PER_TICK)
             .toList();
-    for (Endpoint target : due) {
-      triedAt.put(target, clock.getAsLong());
-      links
-          .lookUp(target.host())
-          .thenAccept(
-              address ->
-                  address.ifPresent(ip -> probe.run(target, ip, found -> keep(target, found))));
-    }
+    due.forEach(target -> shakeHands(target, () -> {}));
+  }
+
+  private void shakeHands(Endpoint target, Runnable then) {
+    triedAt.put(target, clock.getAsLong());
+    Consumer<Handshake> onResult =
+        found -> {
+          keep(target, found);
+          then.run();
+        };
+    links
+        .lookUp(target.host())
+        .thenAccept(address -> address.ifPresent(ip -> probe.run(target, ip, onResult)));
   }
 
   private static Set<Endpoint> connected(SupervisorView view) {

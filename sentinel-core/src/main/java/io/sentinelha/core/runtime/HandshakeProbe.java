@@ -1,6 +1,9 @@
 package io.sentinelha.core.runtime;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.netty.bootstrap.Bootstrap;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInitializer;
@@ -8,6 +11,7 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.handler.codec.DecoderException;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import io.sentinelha.core.engine.Endpoint;
@@ -19,13 +23,16 @@ import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 
 /**
- * Makes a TLS handshake as the links do, and closes the connection without sending a command.
+ * Makes a TLS handshake as the links do, and sends QUIT, which needs no login. With TLS 1.3, a
+ * server refuses a client's certificate only after the client has finished its handshake.
  *
  * @param threads NIO event loops that may read files
  */
@@ -33,6 +40,7 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 record HandshakeProbe(EventLoopGroup threads, TlsSettings tls, Optional<String> sourceAddress) {
 
   private static final int CONNECT_MILLIS = 5_000;
+  private static final String QUIT = "*1\r\n$4\r\nQUIT\r\n";
 
   /** Calls back only with a result of TLS itself; the links report a node that is unreachable. */
   void run(Endpoint target, String address, Consumer<Handshake> then) {
@@ -41,6 +49,8 @@ record HandshakeProbe(EventLoopGroup threads, TlsSettings tls, Optional<String> 
             .group(threads)
             .channel(NioSocketChannel.class)
             .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
+            // A failed write must not discard the alert that explains it.
+            .option(ChannelOption.AUTO_CLOSE, false)
             .handler(
                 new ChannelInitializer<Channel>() {
                   @Override
@@ -54,22 +64,40 @@ record HandshakeProbe(EventLoopGroup threads, TlsSettings tls, Optional<String> 
 
   private void shakeHands(Channel channel, Endpoint target, Consumer<Handshake> then) {
     SslHandler handler = TlsFiles.clientHandler(tls.clientContext(), channel, target.host());
-    channel.pipeline().addLast(handler, new Discard());
+    FirstReply reply = new FirstReply();
+    channel.pipeline().addLast(handler, reply);
     handler
         .handshakeFuture()
         .addListener(
             done -> {
               Throwable cause = done.cause();
               if (done.isSuccess()) {
-                then.accept(new Handshake(tls.files().path(chain(handler)), Optional.empty()));
-              } else if (cause instanceof SSLHandshakeException
-                  && !(cause instanceof SslHandshakeTimeoutException)) {
-                then.accept(
-                    new Handshake(List.of(), Optional.of(HandshakeFailure.describe(cause))));
+                Handshake accepted =
+                    new Handshake(tls.files().path(chain(handler)), Optional.empty());
+                channel
+                    .closeFuture()
+                    .addListener(
+                        closed ->
+                            then.accept(reply.alert.map(HandshakeProbe::failure).orElse(accepted)));
+                // In a later task, so that the last handshake message is sent first.
+                channel
+                    .eventLoop()
+                    .execute(() -> channel.writeAndFlush(Unpooled.copiedBuffer(QUIT, UTF_8)));
+                channel
+                    .eventLoop()
+                    .schedule(() -> channel.close(), CONNECT_MILLIS, TimeUnit.MILLISECONDS);
+                return;
               }
-              // In a later task, so that the last handshake message is sent first.
+              if (cause instanceof SSLHandshakeException
+                  && !(cause instanceof SslHandshakeTimeoutException)) {
+                then.accept(failure(cause));
+              }
               channel.eventLoop().execute(channel::close);
             });
+  }
+
+  private static Handshake failure(Throwable cause) {
+    return new Handshake(List.of(), Optional.of(HandshakeFailure.describe(cause)));
   }
 
   private static List<X509Certificate> chain(SslHandler handler) throws SSLPeerUnverifiedException {
@@ -78,12 +106,24 @@ record HandshakeProbe(EventLoopGroup threads, TlsSettings tls, Optional<String> 
         .toList();
   }
 
-  private static final class Discard extends SimpleChannelInboundHandler<Object> {
+  /** Closes the connection at the server's first reply, or at its alert. */
+  private static final class FirstReply extends SimpleChannelInboundHandler<Object> {
+    private Optional<Throwable> alert = Optional.empty();
+    private boolean hasReplied;
+
     @Override
-    protected void channelRead0(ChannelHandlerContext ctx, Object message) {}
+    protected void channelRead0(ChannelHandlerContext ctx, Object message) {
+      hasReplied = true;
+      ctx.close();
+    }
 
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable failure) {
+      if (!hasReplied
+          && failure instanceof DecoderException
+          && failure.getCause() instanceof SSLException) {
+        alert = Optional.of(failure);
+      }
       ctx.close();
     }
   }

@@ -5,12 +5,14 @@ import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.StandbyDetails;
 import io.sentinelha.core.engine.SupervisorView;
+import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.core.engine.switchover.SwitchoverFacts;
 import io.sentinelha.core.forecast.ForecastFields;
 import io.sentinelha.core.forecast.WhatIf;
 import io.sentinelha.core.forecast.ZoneLoss;
 import io.sentinelha.core.history.FailoverHistory;
+import io.sentinelha.core.link.Answer;
 import io.sentinelha.core.status.HealthReport;
 import io.sentinelha.core.status.Observations;
 import io.sentinelha.core.status.Overview;
@@ -118,10 +120,23 @@ final class LiveOverview implements Overview, AutoCloseable {
     this.history = history;
     this.process = process;
     this.healthProbe = new HealthProbe(probe, clock);
-    this.drift = new DriftProbe((node, command) -> probe.get().ask(node, command), clock);
+    this.drift = new DriftProbe(this::askForDrift, clock);
     this.probe = probe;
     this.writePath =
         new WritePathProbe(this::view, (node, words) -> probe.get().request(node, words), clock);
+  }
+
+  /** The settings that are read for the comparison also show when a node's TLS has changed. */
+  private CompletableFuture<Answer<List<String>>> askForDrift(NodeView node, List<String> command) {
+    boolean isAwaited = view().primaries().size() <= MAX_REFRESHED;
+    CompletableFuture<Answer<List<String>>> reply = probe.get().ask(node, command);
+    return command.get(0).equals("CONFIG")
+        ? reply.thenCompose(
+            answer ->
+                process
+                    .onSettings(node.address(), answer.value().orElse(List.of()), isAwaited)
+                    .thenApply(any -> answer))
+        : reply;
   }
 
   @Override
@@ -211,6 +226,7 @@ final class LiveOverview implements Overview, AutoCloseable {
         HealthReport.of(current, select(current, names), seen.at(), observed)
             .with(m -> HealthChecks.ofLink(current, m, seen.at(), observed, seen.standby(m.name())))
             .with(drift::findings)
+            .with(group -> process.reconnects(group, observed))
             .with(group -> writePath.findings(group, observed))
             .with(process::rejectedHellos);
     long expiry =

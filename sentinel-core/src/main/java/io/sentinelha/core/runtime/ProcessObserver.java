@@ -13,12 +13,14 @@ import io.sentinelha.core.status.RemedyCommands;
 import io.sentinelha.core.status.health.CertificateFindings;
 import io.sentinelha.core.status.health.ClusterFindings;
 import io.sentinelha.core.status.health.HelloFindings;
+import io.sentinelha.core.status.nodeconfig.ReconnectFindings;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
@@ -41,6 +43,22 @@ record ProcessObserver(
 
   Map<Endpoint, String> refusals() {
     return links.get().refusals();
+  }
+
+  /** Passes on a node's reply to CONFIG GET; see {@link CertificateWatcher#onSettings}. */
+  CompletableFuture<?> onSettings(Endpoint node, List<String> pairs, boolean isAwaited) {
+    return certificates
+        .get()
+        .<CompletableFuture<?>>map(watcher -> watcher.onSettings(node, pairs, isAwaited))
+        .orElseGet(() -> CompletableFuture.completedFuture(false));
+  }
+
+  List<Finding> reconnects(SupervisorView.PrimaryView group, Observations observed) {
+    RemedyCommands commands = new RemedyCommands(group.name(), group.settings().auth(), observed);
+    return certificates
+        .get()
+        .map(watcher -> new ReconnectFindings(commands, watcher.nodeSettings()).of(group))
+        .orElse(List.of());
   }
 
   List<Finding> rejectedHellos(SupervisorView.PrimaryView group) {

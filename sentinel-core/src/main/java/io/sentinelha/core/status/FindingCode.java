@@ -238,8 +238,8 @@ public enum FindingCode {
       "Run `sentinel copy-config`, or [accept the difference](settings.md#accept-a-difference)."),
   NOT_COMPARED(
       Section.NODE,
-      "The nodes' settings and users could not be read in time, so the group does not count as healthy.",
-      "Ask again. If it lasts, check the load of the nodes and the supervisors."),
+      "The nodes' settings and users could not be read, so the group does not count as healthy.",
+      "Ask again. If a node refuses `CONFIG GET` or `ACL LIST`, [allow that or accept it](settings.md#nodes-that-hide-their-settings)."),
   LOGIN_MISSING(
       Section.NODE,
       "The master requires a password that its replicas or supervisors lack. Only their open connections still work.",
@@ -256,6 +256,10 @@ public enum FindingCode {
       Section.NODE,
       "Open connections to a node or supervisor work, but a new TLS connection fails.",
       "Check its certificate, the authorities that each side trusts, and the port."),
+  TLS_RECONNECT(
+      Section.NODE,
+      "With its present TLS settings or certificate, a node could not open a new replication link.",
+      "Correct the setting or the certificate that the text names, before the open link breaks."),
   REFUSED(
       Section.NODE,
       "A node or peer refuses this supervisor's login or one of its commands.",
@@ -345,7 +349,7 @@ public enum FindingCode {
   LOSSLESS_INACTIVE(
       Section.SETUP,
       "`write-safety` asks for guarantees that are not in effect.",
-      "Let all replicas connect. For `linearizable`, run the bundled server on every node."),
+      "Let all replicas connect, and keep `sync-requires-term` on. For `linearizable`, run the bundled server on every node."),
   LOSSLESS_NO_WAIT(
       Section.SETUP,
       "A lossless group of Redis or Valkey has no proxy, or one that acknowledges writes too early.",
@@ -394,7 +398,7 @@ public enum FindingCode {
   TILTED(
       Section.PROCESS,
       "It has been in tilt mode since it started.",
-      "Give it enough CPU time, and keep it out of swap."),
+      "Give it enough CPU time, and keep it out of swap. A restart then clears the count."),
   CONFIG(
       Section.PROCESS, "Its configuration file caused a warning.", "Change the file, and restart."),
   CONFIG_OUTDATED(
@@ -469,7 +473,7 @@ public enum FindingCode {
   NOT_ASKED(
       Section.COMPARISON,
       "A supervisor did not give its status to the command. It is a warning if it accepted the connection, and did not answer in time.",
-      "Check it from its own machine."),
+      "Correct the login that it refuses, or check it from its own machine."),
   CLOCK(
       Section.COMPARISON,
       "A supervisor's clock differs from this machine's by more than 1 s.",

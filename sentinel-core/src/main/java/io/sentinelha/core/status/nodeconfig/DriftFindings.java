@@ -56,8 +56,9 @@ public record DriftFindings(
   /** For status, metrics and doctor. A replica of priority 0 may differ on purpose. */
   public List<Finding> findings(NodeReplies master, List<NodeReplies> replicas) {
     List<Finding> found = new ArrayList<>();
-    AofReplayFindings.of(commands, Stream.concat(Stream.of(master), replicas.stream()).toList())
-        .ifPresent(found::add);
+    List<NodeReplies> nodes = Stream.concat(Stream.of(master), replicas.stream()).toList();
+    AofReplayFindings.of(commands, nodes).ifPresent(found::add);
+    MissingTerms.of(commands, nodes).ifPresent(found::add);
     MissingLogins.of(commands, master, replicas).ifPresent(found::add);
     for (NodeReplies replica : replicas) {
       List<SettingDrift.Difference> settings = settings(master, replica);
