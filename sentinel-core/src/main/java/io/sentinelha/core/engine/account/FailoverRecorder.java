@@ -17,6 +17,7 @@ import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.Failover.Reconfiguring;
 import io.sentinelha.core.engine.model.FailoverObserver;
+import io.sentinelha.core.engine.model.GroupMode;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.PeerState;
 import io.sentinelha.core.engine.model.PeerSupervisor;
@@ -220,7 +221,7 @@ public final class FailoverRecorder implements FailoverObserver {
   public void elected() {
     standing = Standing.LEADER;
     leader = Optional.of(ctx.myId);
-    boolean isAlone = trigger.isPresent() && !master.needsVotesWhenForced();
+    boolean isAlone = trigger.isPresent() && !new GroupMode(master).needsVotesWhenForced();
     note(What.ELECTED, ctx.myId, isAlone ? "forced: no votes needed" : tally(ctx.myId));
     emitRecord();
   }

@@ -7,6 +7,7 @@ import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.Failover.Electing;
 import io.sentinelha.core.engine.model.FailoverReason;
+import io.sentinelha.core.engine.model.GroupMode;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.PeerState;
 import io.sentinelha.quorum.Ballot;
@@ -53,7 +54,7 @@ public record Candidacy(EngineContext ctx, MonitoredMaster master) {
     List<Effect> effects = new ArrayList<>();
     boolean isOrdered =
         reason instanceof FailoverReason.Forced || reason instanceof FailoverReason.Coordinated;
-    boolean alone = isOrdered && !master.needsVotesWhenForced();
+    boolean alone = isOrdered && !new GroupMode(master).needsVotesWhenForced();
     Epoch epoch = chooseEpoch(alone, effects);
     effects.add(new Effect.Announce(master.events.notice(EventName.TRY_FAILOVER, "")));
     master.electionTimer.started();

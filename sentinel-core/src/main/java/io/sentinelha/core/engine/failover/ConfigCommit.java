@@ -18,18 +18,19 @@ record ConfigCommit(EngineContext ctx, MonitoredMaster master) {
   /** This supervisor has just set the configuration epoch. */
   void begin() {
     if (Fencing.of(master) == Fencing.REDIS) {
-      master.pendingCommit = Optional.of(new PendingCommit(master.configEpoch, ctx.now));
+      master.stock.pendingCommit = Optional.of(new PendingCommit(master.configEpoch, ctx.now));
       new RedisWitnesses(master).masterReported();
     }
   }
 
   /** A commit serves for one round of commands. A server that misses it needs another election. */
   void end() {
-    master.pendingCommit = Optional.empty();
+    master.stock.pendingCommit = Optional.empty();
   }
 
   boolean isPending() {
     return master
+        .stock
         .pendingCommit
         .filter(c -> c.epoch().equals(master.configEpoch) && c.epoch().equals(master.votes.epoch()))
         .filter(c -> !ctx.isDue(c.since() + Timings.UNATTENDED_SWITCH))
@@ -41,7 +42,8 @@ record ConfigCommit(EngineContext ctx, MonitoredMaster master) {
     if (!isPending() || !isSaved()) {
       return false;
     }
-    long since = Math.max(master.pendingCommit.orElseThrow().since(), ctx.now - Timings.WATCH_POLL);
+    long since =
+        Math.max(master.stock.pendingCommit.orElseThrow().since(), ctx.now - Timings.WATCH_POLL);
     return master.hasMajority(
         o ->
             o.peer.isSentinelHa

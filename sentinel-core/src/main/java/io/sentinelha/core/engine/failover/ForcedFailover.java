@@ -3,6 +3,7 @@ package io.sentinelha.core.engine.failover;
 import io.sentinelha.core.engine.EngineReply;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.model.FailoverReason;
+import io.sentinelha.core.engine.model.GroupMode;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 
 /** Executes SENTINEL FAILOVER. No failover may be in progress. */
@@ -30,9 +31,9 @@ public record ForcedFailover(EngineContext ctx, MonitoredMaster master) {
   }
 
   private boolean lacksMajorityForMode() {
-    return master.mayBeStandby()
+    return new GroupMode(master).mayBeStandby()
         && Fencing.of(master) == Fencing.NONE
-        && master.needsVotesWhenForced()
+        && new GroupMode(master).needsVotesWhenForced()
         && !master.hasMajority(peer -> !peer.isDown());
   }
 

@@ -10,6 +10,7 @@ import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.Failover.Electing;
 import io.sentinelha.core.engine.model.FailoverReason;
+import io.sentinelha.core.engine.model.GroupMode;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.PeerState;
 import io.sentinelha.quorum.Ballot;
@@ -41,7 +42,7 @@ public record LeaderElection(EngineContext ctx, MonitoredMaster master) {
       giveUpAtDeadline(electing);
       return; // Evaluated again after the save.
     }
-    if (electing.forced() && !master.needsVotesWhenForced()) {
+    if (electing.forced() && !new GroupMode(master).needsVotesWhenForced()) {
       // No vote request tells the peers that this epoch is taken, so a hello must.
       master.peerStates().forEach(peerState -> peerState.hello.sendNow());
       win(electing);

@@ -30,7 +30,7 @@ public record MasterReelection(EngineContext ctx, MonitoredMaster master) {
     master.scheduleHellos();
     if (Fencing.of(master) == Fencing.REDIS) {
       master.node().beingPromoted(false);
-      master.reelected();
+      master.stock.reelected(master.topology, ctx.now);
       new ConfigCommit(ctx, master).begin();
     }
     master.events.publish(EventName.MASTER_AFFIRMED);

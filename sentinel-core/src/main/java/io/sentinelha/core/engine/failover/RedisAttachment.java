@@ -58,7 +58,7 @@ public record RedisAttachment(EngineContext ctx, MonitoredMaster master) {
   }
 
   boolean isAnyLeftBehind() {
-    long changedAt = Math.max(Math.max(master.movedAt, master.reelectedAt), master.votedAt);
+    long changedAt = Math.max(Math.max(master.movedAt, master.stock.reelectedAt), master.votedAt);
     return master.nodes().stream()
         .anyMatch(
             node ->

@@ -65,7 +65,7 @@ record RedisQuorum(MonitoredMaster master, List<DataNode> stopped) {
 
   /** A supervisor on a rebuilt machine would otherwise take a part of the group for all of it. */
   private boolean knowsServers() {
-    return master.hasReplicaList && !master.replicas().isEmpty();
+    return master.stock.hasReplicaList && !master.replicas().isEmpty();
   }
 
   private boolean hasAllServers() {

@@ -39,7 +39,7 @@ record RedisRanks(MonitoredMaster master) {
       return isFurtherIn(master.node().restartTracker.before(), one, other);
     }
     return lastReport()
-        .or(() -> master.lastReport.filter(last -> spans(last.data(), one, other)))
+        .or(() -> master.stock.lastReport.filter(last -> spans(last.data(), one, other)))
         .filter(last -> !mayHaveLaterHistory(other, last) && isFurtherIn(last.data(), one, other))
         .isPresent();
   }
@@ -70,6 +70,6 @@ record RedisRanks(MonitoredMaster master) {
   }
 
   Optional<MasterReport> lastReport() {
-    return master.lastReport.filter(last -> last.epoch().equals(master.configEpoch));
+    return master.stock.lastReport.filter(last -> last.epoch().equals(master.configEpoch));
   }
 }

@@ -52,7 +52,7 @@ public record RedisWitnesses(MonitoredMaster master) {
             .filter(r -> r.link.isRefused() && !info.attached().contains(r.address))
             .map(r -> r.address)
             .toList();
-    master.lastReport =
+    master.stock.lastReport =
         Optional.of(new MasterReport(master.configEpoch, info.receivedAt(), node.data(), absent));
   }
 

@@ -13,6 +13,7 @@ import io.sentinelha.core.engine.model.Failover.Promising;
 import io.sentinelha.core.engine.model.Failover.Selecting;
 import io.sentinelha.core.engine.model.Failover.SendingPromotion;
 import io.sentinelha.core.engine.model.FailoverReason;
+import io.sentinelha.core.engine.model.GroupMode;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.quorum.view.Report;
 import io.sentinelha.quorum.view.Term;
@@ -198,7 +199,7 @@ public record ReplicaPromotion(EngineContext ctx, MonitoredMaster master) {
     return awaiting.lead().isPresent()
         ? led.equals(awaiting.lead().map(lead -> lead.view().term()))
         : promoted.role.reported == Role.PRIMARY
-            && master.isInMode(promoted)
+            && new GroupMode(master).isInMode(promoted)
             && !promoted.isInfoPending()
             && promoted.info().receivedAt() >= awaiting.since();
   }

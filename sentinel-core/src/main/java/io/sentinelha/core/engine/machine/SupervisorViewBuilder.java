@@ -19,6 +19,7 @@ import io.sentinelha.core.engine.failover.RedisSuccession;
 import io.sentinelha.core.engine.failover.ReplicaSelection;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover;
+import io.sentinelha.core.engine.model.GroupMode;
 import io.sentinelha.core.engine.model.MasterRegistry;
 import io.sentinelha.core.engine.model.ModeState;
 import io.sentinelha.core.engine.model.MonitoredMaster;
@@ -104,7 +105,9 @@ record SupervisorViewBuilder(EngineContext ctx, MasterRegistry registry) {
   Map<String, StandbyDetails> standbyDetails() {
     Map<String, StandbyDetails> details = new LinkedHashMap<>();
     for (MonitoredMaster master : registry.masters()) {
-      if (master.mayBeStandby() || master.mode.wasGiven() || !master.mode.reports.isEmpty()) {
+      if (new GroupMode(master).mayBeStandby()
+          || master.mode.wasGiven()
+          || !master.mode.reports.isEmpty()) {
         Map<String, Map<String, String>> reports = new LinkedHashMap<>(master.mode.reports);
         reports.keySet().retainAll(master.proxies.registered.keySet());
         details.put(
@@ -125,7 +128,7 @@ record SupervisorViewBuilder(EngineContext ctx, MasterRegistry registry) {
         ctx.durability.savedMaster(master.name).map(p -> p.role().record()).orElse(RoleRecord.NONE);
     return new StandbyView(
         saved,
-        master.modeVersion(saved),
+        new GroupMode(master).modeVersion(saved),
         role.received,
         master.current().feed,
         role.links.values().stream()

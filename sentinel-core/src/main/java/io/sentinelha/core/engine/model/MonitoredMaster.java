@@ -16,8 +16,6 @@ import io.sentinelha.core.engine.context.TimerQueue.Schedulable;
 import io.sentinelha.quorum.Ballot;
 import io.sentinelha.quorum.Epoch;
 import io.sentinelha.quorum.Votes;
-import io.sentinelha.quorum.standby.RoleRecord;
-import io.sentinelha.quorum.view.Report;
 import io.sentinelha.quorum.view.View;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -88,18 +86,7 @@ public final class MonitoredMaster extends Schedulable {
   /** Its lossless group's replica sets, as the servers or the peers last reported them. */
   public Optional<View> rememberedView;
 
-  // Only for a lossless group of stock servers.
-  public Optional<MasterReport> lastReport = Optional.empty();
-  public Optional<PendingCommit> pendingCommit = Optional.empty();
-
-  /** When the master was last re-elected. */
-  public long reelectedAt = EngineTime.NEVER;
-
-  /**
-   * Whether its replicas are known from a file or a master's INFO. Hellos reveal only former
-   * masters.
-   */
-  public boolean hasReplicaList;
+  public final StockState stock;
 
   /** By the sender's id. */
   public final Map<String, IgnoredHello> ignoredHellos = new LinkedHashMap<>();
@@ -139,7 +126,7 @@ public final class MonitoredMaster extends Schedulable {
     this.name = from.name();
     this.removals = new RemovalLog(from.removals());
     this.rememberedView = from.view();
-    this.hasReplicaList = !from.replicas().isEmpty();
+    this.stock = new StockState(from);
     this.mode = new ModeState(from.role());
     this.group = new GroupHandle(id, from);
     this.configEpoch = from.configEpoch();
@@ -326,16 +313,6 @@ public final class MonitoredMaster extends Schedulable {
 
   // Changes.
 
-  /**
-   * The leader now attaches the servers. If one ignores that, the next election must wait longer.
-   */
-  public void reelected() {
-    reelectedAt = ctx.now;
-    replicas().stream()
-        .filter(r -> r.isReachable() && !r.isReplicaOfMaster())
-        .forEach(r -> r.roleRetry.sent(ctx.now));
-  }
-
   public void beginOutage() {
     outage = Optional.of(new Outage());
   }
@@ -458,26 +435,6 @@ public final class MonitoredMaster extends Schedulable {
     replicas().forEach(r -> r.role.followsSince = ctx.now);
   }
 
-  /** Whether even a forced failover needs a majority. */
-  public boolean needsVotesWhenForced() {
-    return failover.planned().isPresent()
-        || (mayBeStandby() && !mode.isEvidentlyPrimary(nodes()))
-        || group.settings.isLossless()
-        || node().info().report().flatMap(Report::view).isPresent();
-  }
-
-  /** Whether a leader must ask a majority for the group's mode before it changes a node. */
-  public boolean mayBeStandby() {
-    return group.settings.standbyLink().isPresent()
-        || !mode.takesWrites()
-        || !mode.record.isSettled();
-  }
-
-  /** Whether a node that counts as a master replicates from the link exactly if it should. */
-  public boolean isInMode(DataNode node) {
-    return node.feed.isPresent() == mode.followsSource();
-  }
-
   /**
    * The guard that a node should have as the master. That of a stopped group refuses all writes.
    */
@@ -486,14 +443,6 @@ public final class MonitoredMaster extends Schedulable {
     return mode.stopsWrites()
         ? (enforced.isOn() ? enforced : node.guardPoll.found).stopped()
         : enforced;
-  }
-
-  /**
-   * Grows with every change of the mode or the master, so that a late command changes nothing. It
-   * is a sum, because a supervisor can learn the epoch of a change before its record.
-   */
-  public long modeVersion(RoleRecord record) {
-    return configEpoch.value() + record.proposed().since();
   }
 
   /** Whether the leader of the last failover is down, and so may not have finished it. */

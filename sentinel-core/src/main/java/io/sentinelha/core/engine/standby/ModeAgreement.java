@@ -9,6 +9,7 @@ import io.sentinelha.core.engine.failover.FailoverAbort;
 import io.sentinelha.core.engine.model.Failover.Selecting;
 import io.sentinelha.core.engine.model.FailoverReason.ModeRequest;
 import io.sentinelha.core.engine.model.FailoverReason.Reelection;
+import io.sentinelha.core.engine.model.GroupMode;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.PeerState;
 import io.sentinelha.quorum.standby.GroupRole;
@@ -28,13 +29,17 @@ record ModeAgreement(EngineContext ctx, MonitoredMaster master) {
     long epoch = stage.epoch().value();
     Optional<ModeRequest> request =
         stage.reason() instanceof Reelection r ? r.mode() : Optional.empty();
-    boolean isAlone = stage.forced() && !master.needsVotesWhenForced();
-    if (isAlone || master.mode.agreedIn == epoch || (request.isEmpty() && !master.mayBeStandby())) {
+    boolean isAlone = stage.forced() && !new GroupMode(master).needsVotesWhenForced();
+    if (isAlone
+        || master.mode.agreedIn == epoch
+        || (request.isEmpty() && !new GroupMode(master).mayBeStandby())) {
       return true;
     }
     ModeRecords records = new ModeRecords(ctx, master);
     if (record().ballot() < epoch && hasMajority(epoch, answer -> true, true)) {
-      if (request.filter(r -> r.version() != master.modeVersion(record())).isPresent()) {
+      if (request
+          .filter(r -> r.version() != new GroupMode(master).modeVersion(record()))
+          .isPresent()) {
         return abort("the group has changed since the command read its role");
       }
       GroupRole mode = request.map(r -> new GroupRole(epoch, r.kind())).orElse(record().proposed());

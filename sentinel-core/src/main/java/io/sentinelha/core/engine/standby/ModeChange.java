@@ -14,6 +14,7 @@ import io.sentinelha.core.engine.failover.ReplicaPromotion;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover.Selecting;
 import io.sentinelha.core.engine.model.FailoverReason.ModeRequest;
+import io.sentinelha.core.engine.model.GroupMode;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.quorum.standby.RoleRecord;
 import java.util.Optional;
@@ -44,7 +45,7 @@ public record ModeChange(EngineContext ctx, MonitoredMaster master) implements M
     if (command.kind().followsSource() && Fencing.of(master) != Fencing.NONE) {
       return Optional.of("ERR A lossless group cannot be a standby: lower write-safety first");
     }
-    if (command.version() != master.modeVersion(master.mode.record)) {
+    if (command.version() != new GroupMode(master).modeVersion(master.mode.record)) {
       return Optional.of("CHANGED The group has changed since its role was read");
     }
     if (ctx.tilt.isActive()) {
@@ -57,7 +58,7 @@ public record ModeChange(EngineContext ctx, MonitoredMaster master) implements M
 
   /** Spreads the record, and starts a re-election if a change is unfinished. */
   public void run() {
-    if (!master.mayBeStandby() && master.mode.record.equals(RoleRecord.NONE)) {
+    if (!new GroupMode(master).mayBeStandby() && master.mode.record.equals(RoleRecord.NONE)) {
       return;
     }
     new ModeRecords(ctx, master).exchange(ctx.tuning.of(TunablePeriod.INFO_PERIOD));
@@ -86,7 +87,7 @@ public record ModeChange(EngineContext ctx, MonitoredMaster master) implements M
     DataNode head = master.node();
     return head.countsAsMaster()
         && !head.info().isLoading()
-        && !master.isInMode(head)
+        && !new GroupMode(master).isInMode(head)
         && master.settings().standbyLink().isPresent();
   }
 

@@ -12,6 +12,7 @@ import io.sentinelha.core.engine.failover.Fencing;
 import io.sentinelha.core.engine.failover.RemovalTracker;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.ElectionTimer;
+import io.sentinelha.core.engine.model.GroupMode;
 import io.sentinelha.core.engine.model.MasterRegistry;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.PeerState;
@@ -166,7 +167,7 @@ public record HelloHandler(EngineContext ctx, MasterRegistry registry) {
       adoptConfiguration(
           master, peerState.peer, master.topology.canonicalAddress(hello.master()), config);
     }
-    if (newer || !known || master.hasDrained() || master.pendingCommit.isPresent()) {
+    if (newer || !known || master.hasDrained() || master.stock.pendingCommit.isPresent()) {
       master.scheduleEvaluation();
     } else {
       master.viewChanged();
@@ -249,7 +250,9 @@ public record HelloHandler(EngineContext ctx, MasterRegistry registry) {
         master.activeFailover().filter(own -> config.isAfter(own.epoch())).isPresent();
     if (!outdated) {
       boolean endsAttempt =
-          (Fencing.of(master) != Fencing.NONE || master.mayBeStandby() || master.mode.wasGiven())
+          (Fencing.of(master) != Fencing.NONE
+                  || new GroupMode(master).mayBeStandby()
+                  || master.mode.wasGiven())
               && !master.votes.epoch().isAfter(config);
       if (master.isIdle() && endsAttempt) {
         master.observer.kept();
@@ -277,6 +280,6 @@ public record HelloHandler(EngineContext ctx, MasterRegistry registry) {
       // The leader has newer facts, and the old ones must not start another election.
       master.stay();
     }
-    master.reelected();
+    master.stock.reelected(master.topology, ctx.now);
   }
 }

@@ -61,7 +61,7 @@ public record InfoReplyHandler(EngineContext ctx, MonitoredMaster master) {
     if (info.role().equals(Optional.of(Role.PRIMARY))) {
       new RemovalTracker(ctx, master).masterLists(info.replicas());
     }
-    master.hasReplicaList |= !info.replicas().isEmpty();
+    master.stock.hasReplicaList |= !info.replicas().isEmpty();
     for (Endpoint listed : info.replicas()) {
       Endpoint there = places.getOrDefault(ctx.names.resolve(listed), listed);
       addReplica(ctx.names.mayReferTo(listed, there) ? there : listed);

@@ -82,8 +82,8 @@ final class StandbyMutations {
           engine(
               "a late promotion counts",
               ONE_WRITER,
-              "model.MonitoredMaster",
-              "configEpoch.value() + record.proposed().since()",
+              "model.GroupMode",
+              "master.configEpoch.value() + record.proposed().since()",
               "0"));
 
   /** Seeds that are tried first. One that is outdated only costs time. */

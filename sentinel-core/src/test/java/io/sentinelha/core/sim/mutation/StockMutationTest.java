@@ -104,7 +104,7 @@ final class StockMutationTest {
         mutation(
             "a new supervisor trusts its list",
             "engine.failover.RedisQuorum",
-            "master.hasReplicaList &&",
+            "master.stock.hasReplicaList &&",
             "",
             "aNewSupervisorDoesNotTakeTwoServersForTheWholeGroup"));
   }
