@@ -9,7 +9,9 @@ import io.sentinelha.bench.server.ReplicationBench;
 import io.sentinelha.bench.server.SaveBench;
 import io.sentinelha.bench.server.ServerBench;
 import io.sentinelha.bench.server.UsersBench;
+import io.sentinelha.bench.supervisor.CommandsBench;
 import io.sentinelha.bench.supervisor.FailoverBench;
+import io.sentinelha.bench.supervisor.FleetBench;
 import io.sentinelha.bench.supervisor.FootprintBench;
 import io.sentinelha.bench.supervisor.MassFailoverBench;
 import io.sentinelha.bench.supervisor.RestartsBench;
@@ -35,7 +37,9 @@ import picocli.CommandLine.Command;
       RestoreBench.class,
       ScaleBench.class,
       MassFailoverBench.class,
+      FleetBench.class,
       FootprintBench.class,
+      CommandsBench.class,
       ServerBench.class,
       PromotedBench.class,
       MemoryBench.class,

@@ -1,5 +1,6 @@
 package io.sentinelha.bench.supervisor;
 
+import io.sentinelha.bench.support.SummaryStatistics;
 import io.sentinelha.group.Await;
 import io.sentinelha.group.Ports;
 import io.sentinelha.group.ServerProcess;
@@ -11,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 
@@ -18,7 +20,7 @@ import java.util.function.Function;
 final class ManyGroups implements AutoCloseable {
 
   private static final int REPLICAS = 2;
-  private static final int SUPERVISORS = 3;
+  static final int SUPERVISORS = 3;
   private static final int QUORUM = 2;
   private static final int READY_MILLIS = 300_000;
   private static final int REPLY_MILLIS = 10_000;
@@ -122,6 +124,26 @@ final class ManyGroups implements AutoCloseable {
     return "master".equals(master.get("flags"))
         && Integer.toString(REPLICAS).equals(master.get("num-slaves"))
         && Integer.toString(SUPERVISORS - 1).equals(master.get("num-other-sentinels"));
+  }
+
+  double cpuMillisPerSupervisor() {
+    return supervisors.stream().mapToLong(ServerProcess::cpuMillis).average().orElseThrow();
+  }
+
+  /** Waits, and returns the share of a core that a supervisor has used meanwhile. */
+  double idlePercent(int seconds) throws InterruptedException {
+    double before = cpuMillisPerSupervisor();
+    long start = System.nanoTime();
+    TimeUnit.SECONDS.sleep(seconds);
+    return 100
+        * (cpuMillisPerSupervisor() - before)
+        / SummaryStatistics.millis(start, System.nanoTime());
+  }
+
+  /** Leaves the servers running for other supervisors. */
+  void stopSupervisors() {
+    supervisors.forEach(ServerProcess::close);
+    supervisors.clear();
   }
 
   @Override

@@ -117,7 +117,7 @@ public final class MassFailoverBench implements Callable<Integer> {
       groups.startServers(peer.path(), groupCount);
       groups.startSupervisors(conf -> command(contender, conf), downAfter);
       TimeUnit.SECONDS.sleep(settleSeconds);
-      double idle = idlePercent(groups.supervisors());
+      double idle = groups.idlePercent(seconds);
       double resident = groups.supervisors().get(0).residentKib() / 1024.0;
       SummaryStatistics outage = new Series<>(killMasters(groups)).summary(Double::doubleValue);
       printf(
@@ -131,14 +131,6 @@ public final class MassFailoverBench implements Callable<Integer> {
     String line = contender == Contender.BASELINE ? baseline + " {conf}" : ours;
     return peer.substitute(List.of(ContenderCommands.command(contender.label(), line, conf)))
         .get(0);
-  }
-
-  private double idlePercent(List<ServerProcess> supervisors) throws InterruptedException {
-    long before = supervisors.stream().mapToLong(ServerProcess::cpuMillis).sum();
-    long start = System.nanoTime();
-    TimeUnit.SECONDS.sleep(seconds);
-    long used = supervisors.stream().mapToLong(ServerProcess::cpuMillis).sum() - before;
-    return 100 * used / SummaryStatistics.millis(start, System.nanoTime()) / supervisors.size();
   }
 
   /** Returns the seconds from the end of down-after-milliseconds to each group's first write. */
