@@ -19,6 +19,7 @@ import io.sentinelha.core.status.nodeconfig.RefusedReadings;
 import io.sentinelha.core.status.nodeconfig.RefusedReadings.Refusal;
 import io.sentinelha.core.status.nodeconfig.SettingDrift.NodeSettings;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Deque;
@@ -28,6 +29,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
@@ -73,6 +75,13 @@ final class DriftProbe {
       AcceptedDifferences accepted,
       List<Finding> findings) {}
 
+  /** How a group's last reading ended, the most urgent first. */
+  private enum Outcome {
+    INCOMPLETE,
+    FINDINGS,
+    CLEAN
+  }
+
   private record Reading(
       PrimaryView group, Observations observed, CompletableFuture<Boolean> done) {}
 
@@ -99,8 +108,7 @@ final class DriftProbe {
       long maxAgeMillis,
       Supplier<Observations> observed) {
     results.keySet().retainAll(view.primaries().keySet());
-    List<PrimaryView> due =
-        groups.stream().filter(group -> isDue(group, maxAgeMillis, groups.size())).toList();
+    List<PrimaryView> due = due(groups, maxAgeMillis);
     if (!due.isEmpty()) {
       Observations observations = observed.get();
       for (PrimaryView group : due) {
@@ -121,11 +129,30 @@ final class DriftProbe {
     return done;
   }
 
-  private boolean isDue(PrimaryView group, long maxAgeMillis, int groups) {
-    boolean isClean =
-        current(group).filter(r -> r.findings().isEmpty() && r.silent().isEmpty()).isPresent();
-    long age = isClean ? maxAgeMillis : Math.min(maxAgeMillis, RECHECK_MILLIS);
-    return !unfinished.containsKey(group.name()) && !wasRead(group, scaled(age, groups));
+  /**
+   * The rate is limited for each outcome apart, so that many groups do not delay the retry of one.
+   */
+  private List<PrimaryView> due(Collection<PrimaryView> groups, long maxAgeMillis) {
+    Map<Outcome, List<PrimaryView>> byOutcome =
+        new TreeMap<>(groups.stream().collect(Collectors.groupingBy(this::outcome)));
+    List<PrimaryView> due = new ArrayList<>();
+    byOutcome.forEach(
+        (outcome, alike) -> {
+          long age =
+              outcome == Outcome.CLEAN ? maxAgeMillis : Math.min(maxAgeMillis, RECHECK_MILLIS);
+          alike.stream()
+              .filter(group -> !unfinished.containsKey(group.name()))
+              .filter(group -> !wasRead(group, scaled(age, alike.size())))
+              .forEach(due::add);
+        });
+    return due;
+  }
+
+  private Outcome outcome(PrimaryView group) {
+    return current(group)
+        .filter(result -> result.silent().isEmpty())
+        .map(result -> result.findings().isEmpty() ? Outcome.CLEAN : Outcome.FINDINGS)
+        .orElse(Outcome.INCOMPLETE);
   }
 
   /** Whether the group's present nodes were asked within this time. */

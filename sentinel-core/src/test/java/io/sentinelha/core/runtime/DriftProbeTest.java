@@ -26,13 +26,16 @@ final class DriftProbeTest {
   private static final long AGE_MILLIS = 10_000;
 
   private final AtomicLong clock = new AtomicLong();
+  private final Set<Endpoint> silent = ConcurrentHashMap.newKeySet();
   private final Set<Endpoint> asked = ConcurrentHashMap.newKeySet();
   private final CompletableFuture<Answer<List<String>>> reply = new CompletableFuture<>();
   private final DriftProbe probe =
       new DriftProbe(
           (node, command) -> {
             asked.add(node.address());
-            return reply;
+            return silent.contains(node.address())
+                ? CompletableFuture.completedFuture(Answer.none())
+                : reply;
           },
           clock::get);
   private final SupervisorView view = fleet();
@@ -75,6 +78,37 @@ final class DriftProbeTest {
 
     clock.set(AGE_MILLIS + 1);
     assertThat(unchecked()).hasSize(GROUPS);
+  }
+
+  @Test
+  void oneSilentNodeIsAskedAgainAsSoonAsInASmallFleet() {
+    Endpoint node = new Endpoint("10.0.1.7", 6379);
+    silent.add(node);
+    reply.complete(new Answer<>(Optional.of(List.of()), Optional.empty()));
+    refresh().join();
+    silent.clear();
+    asked.clear();
+
+    clock.set(1_001);
+    refresh().join();
+
+    assertThat(asked).containsExactly(node);
+    assertThat(unchecked()).isEmpty();
+  }
+
+  @Test
+  void manySilentNodesAreAskedAgainAtALimitedRate() {
+    reply.complete(Answer.none());
+    refresh().join();
+    asked.clear();
+
+    clock.set(1_001);
+    refresh().join();
+    assertThat(asked).isEmpty();
+
+    clock.set(2_501);
+    refresh().join();
+    assertThat(asked).hasSize(GROUPS);
   }
 
   @Test
