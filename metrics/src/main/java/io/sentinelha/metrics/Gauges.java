@@ -30,11 +30,19 @@ final class Gauges {
     }
   }
 
-  private final Collection<PrimaryView> masters;
+  /** The labels serve all gauges of a master, because the library validates each new set. */
+  private record Master(PrimaryView view, Labels name, Labels nameAndAddress) {
+    static Master of(PrimaryView view) {
+      Labels name = Labels.of(MASTER, view.name());
+      return new Master(view, name, name.add("master_address", address(view)));
+    }
+  }
+
+  private final List<Master> masters;
   private final List<Family> families = new ArrayList<>();
 
   Gauges(Collection<PrimaryView> masters) {
-    this.masters = masters;
+    this.masters = masters.stream().map(Master::of).toList();
   }
 
   Family named(String name, String help) {
@@ -61,13 +69,12 @@ final class Gauges {
   /** Adds one series per master, labelled with its name and address. */
   void byAddress(String name, String help, ToDoubleFunction<PrimaryView> value) {
     Family gauge = named(name, help);
-    masters.forEach(
-        m -> gauge.add(value.applyAsDouble(m), MASTER, m.name(), "master_address", address(m)));
+    masters.forEach(m -> gauge.add(value.applyAsDouble(m.view), m.nameAndAddress));
   }
 
   /** Adds one series per master, labelled only with its name, so it survives a failover. */
   void byName(String name, String help, ToDoubleFunction<PrimaryView> value) {
     Family gauge = named(name, help);
-    masters.forEach(m -> gauge.add(value.applyAsDouble(m), MASTER, m.name()));
+    masters.forEach(m -> gauge.add(value.applyAsDouble(m.view), m.name));
   }
 }
