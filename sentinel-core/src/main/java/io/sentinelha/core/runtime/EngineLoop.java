@@ -34,6 +34,7 @@ final class EngineLoop {
 
   private static final long VIEW_PERIOD_MILLIS = 100;
   private static final long LONGEST_VIEW_PERIOD_MILLIS = 1_000;
+  private static final long VIEW_PERIOD_MILLIS_PER_MASTER = 5;
   private static final long VIEW_COST_FACTOR = 100;
   private static final long LATE_MILLIS = 2_000;
 
@@ -270,9 +271,12 @@ final class EngineLoop {
     isViewAwaited = false;
     long at = clock.getAsLong();
     published = new TimedView(engine.view(), engine.standbyDetails(), at);
-    // With a thousand masters, building views at the full rate would dominate the work.
+    // With many masters, building views at the full rate would dominate the work.
     long cost = System.nanoTime() - start;
-    long rest = TimeUnit.NANOSECONDS.toMillis(VIEW_COST_FACTOR * cost);
+    long rest =
+        Math.max(
+            VIEW_PERIOD_MILLIS_PER_MASTER * view().primaries().size(),
+            TimeUnit.NANOSECONDS.toMillis(VIEW_COST_FACTOR * cost));
     viewPeriod = Math.max(VIEW_PERIOD_MILLIS, Math.min(LONGEST_VIEW_PERIOD_MILLIS, rest));
     longestHold = Math.max(SHORTEST_HOLD_NANOS, VIEWS_PER_HOLD * cost);
   }
