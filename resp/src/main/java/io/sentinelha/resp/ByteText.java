@@ -18,9 +18,17 @@ public final class ByteText {
 
   private static final int BASE = 0xdc00;
 
+  /** What the JDK decodes malformed bytes to. */
+  private static final int REPLACEMENT = 0xfffd;
+
   private ByteText() {}
 
   public static String of(byte[] bytes) {
+    String text = new String(bytes, StandardCharsets.UTF_8);
+    return text.indexOf(REPLACEMENT) < 0 ? text : withEscapes(bytes);
+  }
+
+  private static String withEscapes(byte[] bytes) {
     CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder(); // Reports what is malformed.
     ByteBuffer in = ByteBuffer.wrap(bytes);
     CharBuffer out = CharBuffer.allocate(bytes.length); // A byte yields at most one character.

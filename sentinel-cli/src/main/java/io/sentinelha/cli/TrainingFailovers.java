@@ -50,6 +50,7 @@ record TrainingFailovers(JvmGroup group, int trainee) {
       call(trainee, query);
     }
     call(awaitHealthyMaster().port(), "SET key value");
+    call(trainee, "SENTINEL STATUS");
     switchOver(group.supervisors().get(0).port());
     switchOver(trainee);
 

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Merges the findings of all supervisors, and adds those that only a comparison reveals. */
@@ -40,7 +41,7 @@ final class Diagnosis {
     Diagnosis diagnosis = new Diagnosis(connection);
     for (Map.Entry<String, List<SupervisorMasterView>> master : survey.views().entrySet()) {
       diagnosis.compare(master.getKey(), master.getValue());
-      diagnosis.merge(master.getKey(), master.getValue(), survey.silent().isEmpty());
+      diagnosis.merge(master.getValue(), survey.silent().isEmpty());
     }
     survey.reports().forEach(diagnosis::supervisor);
     diagnosis.compareVersions(survey.reports());
@@ -87,11 +88,12 @@ final class Diagnosis {
     add("", FindingCode.NOT_ASKED.of(isLate ? Severity.WARNING : Severity.ADVICE, text, remedy));
   }
 
-  private void merge(String name, List<SupervisorMasterView> views, boolean haveAllAnswered) {
+  private void merge(List<SupervisorMasterView> views, boolean haveAllAnswered) {
     // Replies are newer than the hellos in which a supervisor sees a disagreement.
     boolean isCompared = haveAllAnswered || difference(views, GroupStatus::address).isPresent();
     List<GroupStatus> reports = views.stream().map(SupervisorMasterView::master).toList();
-    Map<String, Map<String, DiagnosticFinding>> byKey = new LinkedHashMap<>();
+    // Only the first supervisor's wording is shown, so the others are never read.
+    Map<String, Map<String, Supplier<DiagnosticFinding>>> byKey = new LinkedHashMap<>();
     for (SupervisorMasterView view : views) {
       for (ReportedFinding finding : view.master().findings()) {
         if (isExplainedByItsSubject(finding, views)
@@ -99,16 +101,14 @@ final class Diagnosis {
             || (isCompared && finding.is(FindingCode.DISAGREEMENT))) {
           continue;
         }
-        String subject = finding.subject();
-        DiagnosticFinding problem = view.reply().finding(connection, name, finding.json());
-        String key = problem.finding().code() + " " + subject;
+        String key = finding.code() + " " + finding.subject();
         byKey
             .computeIfAbsent(key, k -> new LinkedHashMap<>())
-            .put(view.supervisor(), new BlockedPaths(view, views).correct(problem, subject));
+            .put(view.supervisor(), () -> read(finding, view, views));
       }
     }
-    for (Map<String, DiagnosticFinding> bySupervisor : byKey.values()) {
-      DiagnosticFinding problem = bySupervisor.values().iterator().next();
+    for (Map<String, Supplier<DiagnosticFinding>> bySupervisor : byKey.values()) {
+      DiagnosticFinding problem = bySupervisor.values().iterator().next().get();
       if (problem.is(FindingCode.NOT_COMPARED) && bySupervisor.size() < views.size()) {
         continue; // Another supervisor has compared the nodes, or reports a fault of the group.
       }
@@ -118,6 +118,13 @@ final class Diagnosis {
               : problem.withPrefix(
                   "as seen by " + String.join(" and ", bySupervisor.keySet()) + " only: "));
     }
+  }
+
+  private DiagnosticFinding read(
+      ReportedFinding finding, SupervisorMasterView view, List<SupervisorMasterView> views) {
+    DiagnosticFinding problem =
+        view.reply().finding(connection, view.master().name(), finding.json());
+    return new BlockedPaths(view, views).correct(problem, finding.subject());
   }
 
   /** Peers see only that a supervisor cannot vote; its own finding names the cause. */
@@ -135,22 +142,30 @@ final class Diagnosis {
     difference(views, GroupStatus::address)
         .ifPresent(opinions -> add(name, Disagreement.finding(opinions, isOneEpoch)));
     for (String key : views.get(0).master().settings().keySet()) {
-      Remedy remedy =
-          Remedy.of("choose one VALUE: ")
-              .then(
-                  ShellCommand.of("sentinel", "set", "--all", name, key, "VALUE")
-                      .withConnection(connection.to(views.get(0).supervisor())));
-      // Supervisors would undo each other's settings on the servers, and any of them may lead.
-      Severity severity = key.equals("write-safety") ? Severity.WARNING : Severity.ADVICE;
       difference(views, group -> group.setting(key))
-          .map(values -> FindingCode.SETTINGS_DIFFER.advice(key + " differs: " + values, remedy))
-          .ifPresent(finding -> add(name, finding.withSeverity(severity)));
+          .ifPresent(values -> settingDiffers(name, key, values, views.get(0).supervisor()));
     }
+  }
+
+  private void settingDiffers(String name, String key, String values, String supervisor) {
+    Remedy remedy =
+        Remedy.of("choose one VALUE: ")
+            .then(
+                ShellCommand.of("sentinel", "set", "--all", name, key, "VALUE")
+                    .withConnection(connection.to(supervisor)));
+    // Supervisors would undo each other's settings on the servers, and any of them may lead.
+    Severity severity = key.equals("write-safety") ? Severity.WARNING : Severity.ADVICE;
+    add(
+        name,
+        FindingCode.SETTINGS_DIFFER
+            .advice(key + " differs: " + values, remedy)
+            .withSeverity(severity));
   }
 
   private static Optional<String> difference(
       List<SupervisorMasterView> views, Function<GroupStatus, Object> field) {
-    return views.stream().map(s -> field.apply(s.master())).distinct().count() == 1
+    Object first = field.apply(views.get(0).master());
+    return views.stream().allMatch(s -> field.apply(s.master()).equals(first))
         ? Optional.empty()
         : Optional.of(
             views.stream()

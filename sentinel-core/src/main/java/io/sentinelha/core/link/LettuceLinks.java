@@ -86,6 +86,10 @@ public final class LettuceLinks implements AutoCloseable {
   private final ConnectLimiter limiter;
   private final HostResolver resolver;
   private final Map<Key, LinkConnection> connections = new ConcurrentHashMap<>();
+
+  /** The newest connection for commands to each address, which spares most queries a search. */
+  private final Map<Endpoint, LinkConnection> byAddress = new ConcurrentHashMap<>();
+
   private final NodeErrorLog.History errorHistory = new NodeErrorLog.History();
   private final Map<StatefulConnection<?, ?>, CompletableFuture<Void>> closing =
       new ConcurrentHashMap<>();
@@ -115,6 +119,7 @@ public final class LettuceLinks implements AutoCloseable {
             .autoReconnect(false)
             .disconnectedBehavior(ClientOptions.DisconnectedBehavior.REJECT_COMMANDS)
             .requestQueueSize(MAX_QUEUED)
+            .useHashIndexQueue(false) // Commands complete in order, so an index only costs.
             .protocolVersion(ProtocolVersion.RESP2)
             .pingBeforeActivateConnection(false)
             .maintNotificationsConfig(MaintNotificationsConfig.disabled())
@@ -178,6 +183,9 @@ public final class LettuceLinks implements AutoCloseable {
             errorHistory.connecting(effect, credentials),
             owner);
     connections.put(key, conversation);
+    if (effect.kind() == ChannelKind.COMMAND) {
+      byAddress.put(effect.address(), conversation);
+    }
     limiter.submit(
         new ConnectLimiter.Attempt(
             () -> !conversation.isOver(),
@@ -269,6 +277,10 @@ public final class LettuceLinks implements AutoCloseable {
    * SENTINEL PRECHECK do.
    */
   public void query(Endpoint node, List<String> args, Consumer<Answer<List<String>>> then) {
+    LinkConnection newest = byAddress.get(node);
+    if (newest != null && newest.query(args, then)) {
+      return;
+    }
     // Without announce-hostnames, a view has the IP address of a node that is monitored by name.
     if (!queryFirst(node::equals, args, then)
         && !queryFirst(address -> resolved(address).equals(node), args, then)) {
@@ -339,6 +351,7 @@ public final class LettuceLinks implements AutoCloseable {
     @Override
     public void ended(LinkConnection which) {
       connections.remove(new Key(which.effect().link(), which.effect().kind()), which);
+      byAddress.remove(which.effect().address(), which);
     }
 
     @Override

@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -33,6 +34,11 @@ public enum AofReplay {
               + "|module|monitor|psync|replconf|replicaof|role|save|script|shutdown|slaveof"
               + "|slowlog|sync)(\\|.*)?");
 
+  private static final Set<String> ON_ALL_KEYS =
+      Set.of("reset", "resetkeys", "allkeys", "~*", "%rw~*", "%wr~*");
+  private static final Map<String, String> ON_ALL_COMMANDS =
+      Map.of("allcommands", "+@all", "nocommands", "-@all", "reset", "-@all");
+  private static final Pattern COMMAND_RULE = Pattern.compile("[+-].+");
   private static final Set<String> COVERING_SELECT = Set.of("select", "@connection", "@fast");
   private static final Pattern ORDINARY =
       Pattern.compile("@(?!dangerous|scripting|blocking).*|set|del|unlink|pexpireat");
@@ -59,22 +65,24 @@ public enum AofReplay {
     boolean maySelect = false;
     Set<String> denied = new HashSet<>(Set.of("@all"));
     for (String given : rules) {
-      String rule = given.toLowerCase(Locale.ROOT).replaceFirst("^allcommands$", "+@all");
-      if (rule.matches("reset|resetkeys|allkeys|(%rw|%wr)?~\\*")) {
+      String rule = given.toLowerCase(Locale.ROOT);
+      if (ON_ALL_KEYS.contains(rule)) {
         hasKeys = !rule.startsWith("reset");
       }
-      if (rule.matches("reset|alldbs|resetdbs|db=.*")) {
-        hasDatabases = rule.matches("reset|alldbs");
+      if (rule.equals("reset") || rule.equals("alldbs")) {
+        hasDatabases = true;
+      } else if (rule.equals("resetdbs") || rule.startsWith("db=")) {
+        hasDatabases = false;
       }
-      rule = rule.replaceFirst("^(reset|nocommands)$", "-@all");
-      if (!rule.matches("[+-].+")) {
+      rule = ON_ALL_COMMANDS.getOrDefault(rule, rule);
+      if (!COMMAND_RULE.matcher(rule).matches()) {
         continue;
       }
       String subject = rule.substring(1);
       if (subject.equals("@all") || COVERING_SELECT.contains(subject)) {
         maySelect = rule.startsWith("+");
       }
-      if (rule.matches("\\+@(all|write)")) {
+      if (rule.equals("+@all") || rule.equals("+@write")) {
         denied.clear();
       } else if (rule.startsWith("+")) {
         denied.remove(subject);

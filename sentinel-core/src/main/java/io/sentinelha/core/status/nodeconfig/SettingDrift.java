@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -36,7 +37,7 @@ public final class SettingDrift {
     }
 
     long number(String name) {
-      return get(name).matches("\\d{1,18}") ? Long.parseLong(get(name)) : 0;
+      return NUMBER.matcher(get(name)).matches() ? Long.parseLong(get(name)) : 0;
     }
 
     @Override
@@ -110,6 +111,8 @@ public final class SettingDrift {
   /** Redis 8 lists its built-in vector sets as a module. */
   private static final String BUILT_IN_MODULE = "vectorset";
 
+  private static final Pattern NUMBER = Pattern.compile("\\d{1,18}");
+
   private SettingDrift() {}
 
   /**
@@ -121,6 +124,9 @@ public final class SettingDrift {
       NodeSettings master, NodeSettings node, boolean isGuarded) {
     List<Difference> found = new ArrayList<>();
     for (String name : COMPARED) {
+      if (master.get(name).equals(node.get(name))) {
+        continue;
+      }
       boolean isIgnored =
           (isGuarded && OF_WRITE_SAFETY.contains(name))
               || (name.startsWith("min-replicas-") && (master.isStopped() || node.isStopped()))

@@ -37,6 +37,9 @@ public final class UserDrift {
   /** Compares replies to ACL LIST. The nodes' INFO replies show their releases. */
   public static List<Difference> between(
       List<String> masterUsers, NodeFacts master, List<String> nodeUsers, NodeFacts node) {
+    if (masterUsers.equals(nodeUsers)) {
+      return List.of();
+    }
     return between(
         AclRules.parse(masterUsers),
         master.server().version(),
