@@ -8,14 +8,12 @@ import io.sentinelha.quorum.view.View;
 import io.sentinelha.quorum.view.ViewText;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.function.BiConsumer;
 
 /**
  * The parsed fields of an INFO reply from a data node or a peer. A missing field is empty, so that
@@ -89,14 +87,12 @@ public record NodeInfo(
 
   /** Parses an INFO reply and skips malformed lines. */
   public static NodeInfo parse(String text) {
-    return parse(text, (name, value) -> {});
+    return of(new InfoFields(text));
   }
 
-  /** The same, and passes on the name and value of every field. */
-  public static NodeInfo parse(String text, BiConsumer<String, String> eachField) {
-    Parser parser = new Parser();
-    text.lines().forEach(line -> parser.line(line, eachField));
-    return parser.finish(text);
+  /** The same, for a caller that reads further fields. */
+  public static NodeInfo of(InfoFields fields) {
+    return new Parser(fields).finish(fields.reply());
   }
 
   /** The same reply from a master, which has no replication link. */
@@ -138,29 +134,21 @@ public record NodeInfo(
     private final List<Endpoint> replicas = new ArrayList<>();
     private final List<Endpoint> synchronizing = new ArrayList<>();
     private final Map<String, View> rememberedViews = new LinkedHashMap<>();
-    private final Map<String, String> fields = new HashMap<>(512); // Never resized.
-    private OptionalLong keys = OptionalLong.empty();
+    private final InfoFields fields;
+    private OptionalLong keys;
     private long expiring;
 
-    void line(String line, BiConsumer<String, String> eachField) {
-      int colon = line.indexOf(':');
-      if (colon <= 0) {
-        if (line.equals(KEYSPACE)) {
-          keys = OptionalLong.of(0); // Databases without keys are not listed.
-        }
-        return;
-      }
-      String key = line.substring(0, colon);
-      String value = line.substring(colon + 1);
-      fields.put(key, value);
-      eachField.accept(key, value);
-      attachedReplica(key, value);
-      database(key, value);
-      rememberedView(key, value);
+    Parser(InfoFields fields) {
+      this.fields = fields;
+      // Databases without keys are not listed.
+      keys = fields.hasHeading(KEYSPACE) ? OptionalLong.of(0) : OptionalLong.empty();
+      fields.forEach("slave", this::attachedReplica);
+      fields.forEach("db", (key, value) -> database(value));
+      fields.forEach("sentinelha_view", (key, value) -> rememberedView(value));
     }
 
-    private void rememberedView(String key, String value) {
-      int space = key.startsWith("sentinelha_view") ? value.indexOf(' ') : -1;
+    private void rememberedView(String value) {
+      int space = value.indexOf(' ');
       if (space > 0) {
         ViewText.view(value.substring(0, space))
             .ifPresent(view -> rememberedViews.put(value.substring(space + 1), view));
@@ -168,19 +156,19 @@ public record NodeInfo(
     }
 
     private Optional<String> find(String key) {
-      return Optional.ofNullable(fields.get(key));
+      return fields.find(key);
     }
 
     private String text(String key) {
-      return fields.getOrDefault(key, "");
+      return find(key).orElse("");
     }
 
     private boolean flag(String key) {
       return text(key).equals("1");
     }
 
-    private void database(String key, String value) {
-      if (keys.isPresent() && key.startsWith("db") && value.startsWith("keys=")) {
+    private void database(String value) {
+      if (keys.isPresent() && value.startsWith("keys=")) {
         String[] parts = value.split(",", -1);
         keys = OptionalLong.of(keys.getAsLong() + number(field(parts, "keys")).orElse(0));
         expiring += number(field(parts, "expires")).orElse(0);
@@ -188,7 +176,7 @@ public record NodeInfo(
     }
 
     private void attachedReplica(String key, String value) {
-      if (key.length() < 6 || !key.startsWith("slave") || !Character.isDigit(key.charAt(5))) {
+      if (key.length() < 6 || !Character.isDigit(key.charAt(5))) {
         return;
       }
       // Dual-channel replication lists the RDB connection as an extra replica.
@@ -270,7 +258,7 @@ public record NodeInfo(
           flag("master_sync_in_progress"),
           flag("cluster_enabled") || flag("sentinelha_list"),
           keys,
-          fields.containsKey("sentinelha_version"),
+          find("sentinelha_version").isPresent(),
           text("sentinelha_votes").equals("0"),
           number(text("replication_fenced_epoch")).orElse(0),
           number(text("uptime_in_seconds")).orElse(0) >= SETTLED_MILLIS / 1_000,
@@ -289,7 +277,7 @@ public record NodeInfo(
       if (count("rdb_last_load_keys_loaded") + expiredInLoad > 0
           || (!isBundled && count("aof_base_size") > 0)) {
         load = KeyStats.Load.DATA;
-      } else if (fields.containsKey("rdb_last_load_keys_loaded")) {
+      } else if (find("rdb_last_load_keys_loaded").isPresent()) {
         load = KeyStats.Load.NOTHING;
       }
       long dropped = count("expired_keys") + count("evicted_keys") + expiredInLoad;

@@ -1,5 +1,6 @@
 package io.sentinelha.core.info;
 
+import io.sentinelha.core.engine.InfoFields;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.info.ListedReplica.State;
@@ -27,27 +28,32 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Turns the fields of one INFO reply into {@link NodeFacts}. {@link NodeInfo} splits the text, and
- * interprets the fields that the engine needs too.
+ * Turns the fields of one INFO reply into {@link NodeFacts}. {@link NodeInfo} interprets the fields
+ * that the engine needs too.
  */
 final class InfoParser {
 
   /** Every number of this length fits into a long. */
   private static final int MAX_DIGITS = 18;
 
-  private final Map<String, String> fields = new HashMap<>(512); // Never resized.
+  private final InfoFields fields;
   private final List<ListedReplica> replicas = new ArrayList<>();
   private final List<String> modules = new ArrayList<>();
   private final Map<Integer, Long> keys = new HashMap<>();
   private final Map<Integer, Long> expiring = new HashMap<>();
   private boolean hasExpiringFields;
 
-  private InfoParser() {}
+  private InfoParser(InfoFields fields) {
+    this.fields = fields;
+  }
 
   static NodeFacts parse(String reply) {
-    InfoParser parser = new InfoParser();
-    NodeInfo common = NodeInfo.parse(reply, parser::add);
-    return parser.finish(common, !reply.isEmpty());
+    InfoFields fields = new InfoFields(reply);
+    InfoParser parser = new InfoParser(fields);
+    for (String repeated : List.of("module", "slave", "db")) {
+      fields.forEach(repeated, parser::add);
+    }
+    return parser.finish(NodeInfo.of(fields), !reply.isEmpty());
   }
 
   private void add(String name, String value) {
@@ -59,8 +65,6 @@ final class InfoParser {
       keys.put(Integer.valueOf(name.substring(2)), count(part(value, "keys")));
       expiring.put(Integer.valueOf(name.substring(2)), count(part(value, "expires")));
       hasExpiringFields |= count(part(value, "subexpiry")) > 0;
-    } else {
-      fields.put(name, value);
     }
   }
 
@@ -157,7 +161,7 @@ final class InfoParser {
   }
 
   private Outcome outcome(String field) {
-    return switch (fields.getOrDefault(field, "")) {
+    return switch (find(field).orElse("")) {
       case "ok" -> Outcome.OK;
       case "err" -> Outcome.FAILED;
       default -> Outcome.UNKNOWN;
@@ -165,7 +169,7 @@ final class InfoParser {
   }
 
   private DataLostBy dataLostBy() {
-    return switch (fields.getOrDefault("replication_durability", "")) {
+    return switch (find("replication_durability").orElse("")) {
       case "none" -> DataLostBy.RESTART;
       case "process" -> DataLostBy.REBOOT;
       default -> DataLostBy.NEITHER;
@@ -173,11 +177,11 @@ final class InfoParser {
   }
 
   private Optional<String> find(String field) {
-    return Optional.ofNullable(fields.get(field));
+    return fields.find(field);
   }
 
   private boolean is(String field, String value) {
-    return value.equals(fields.get(field));
+    return find(field).equals(Optional.of(value));
   }
 
   /** The supervisors test their permissions with calls that fail, and the server counts those. */
