@@ -182,7 +182,14 @@ final class Main implements Runnable {
     } finally {
       GracefulShutdown.PROCESS.ended(status);
     }
-    System.exit(status);
+    // Since Java 21, System.exit searches the jar for a logger, which is slower than a query.
+    if (status != 0 || isDaemon(arguments) || wouldOutliveMain()) {
+      System.exit(status);
+    }
+  }
+
+  private static boolean wouldOutliveMain() {
+    return Thread.getAllStackTraces().keySet().stream().filter(t -> !t.isDaemon()).count() > 1;
   }
 
   private static boolean isDaemon(List<String> arguments) {
