@@ -99,6 +99,9 @@ record Training(List<String> java, Path directory) {
       for (String line :
           List.of(
               "status",
+              "status " + JvmGroup.NAME,
+              "master-addr " + JvmGroup.NAME,
+              "replicas " + JvmGroup.NAME,
               "doctor --json",
               "switchover --yes " + JvmGroup.NAME,
               "what-if --profile /dev/null",
