@@ -93,7 +93,7 @@ final class GroupLogins {
   /**
    * Says whom a change of one user on one node would lock out.
    *
-   * @param mayRetirePasswords whether the supervisors' password is known to remain
+   * @param mayRetirePasswords whether the passwords of supervisors and proxies are known to remain
    */
   Optional<String> lockOut(
       NodeState node, String user, AclRules after, boolean mayRetirePasswords) {
@@ -129,7 +129,7 @@ final class GroupLogins {
     for (GroupStatus.Proxy proxy : proxies) {
       // A proxy without a login reports the default user, and needs it only to confirm writes.
       if (proxy.user().equals(user) && (proxy.waitReplicas() > 0 || !user.equals("default"))) {
-        found = found.or(() -> change.proxysLoss(proxy));
+        found = found.or(() -> change.proxysLoss(proxy, mayRetirePasswords));
       }
     }
     if (user.equals(operator.user().orElse("default"))) {
@@ -141,15 +141,22 @@ final class GroupLogins {
   private record Change(NodeState node, AclRules before, AclRules after) {
 
     Optional<String> supervisorsLoss(boolean mayRetirePasswords) {
-      if (after.isEnabled() && !mayRetirePasswords && !after.acceptsLoginsOf(before)) {
+      if (!mayRetirePasswords && retiresPassword()) {
         return Optional.of("the supervisors' password might no longer be accepted");
       }
       return loss("the supervisors", OF_SUPERVISORS)
           .or(() -> channelLoss("the supervisors", HELLO));
     }
 
-    Optional<String> proxysLoss(GroupStatus.Proxy proxy) {
+    private boolean retiresPassword() {
+      return after.isEnabled() && !after.acceptsLoginsOf(before);
+    }
+
+    Optional<String> proxysLoss(GroupStatus.Proxy proxy, boolean mayRetirePasswords) {
       String who = "the proxy " + proxy.address();
+      if (!mayRetirePasswords && retiresPassword()) {
+        return Optional.of("the password of " + who + " might no longer be accepted");
+      }
       Optional<String> found = loss(who, OF_PROXIES);
       return proxy.waitReplicas() == 0
           ? found

@@ -26,7 +26,7 @@ record GroupPolicy(
                     !group.setting("write-safety").equals("none"),
                     AcceptedDifferences.parse(group.setting(AcceptedDifferences.OPTION)),
                     group.epoch() > 0,
-                    group.setting("write-safety").equals("lossless"),
+                    group.setting("write-safety").matches("lossless|linearizable"),
                     group.proxies()))
         .orElse(new GroupPolicy(false, AcceptedDifferences.NONE, false, false, List.of()));
   }

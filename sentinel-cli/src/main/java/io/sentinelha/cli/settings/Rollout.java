@@ -154,7 +154,7 @@ final class Rollout {
     }
   }
 
-  private static boolean isLinked(NodeInfo info) {
+  static boolean isLinked(NodeInfo info) {
     return info.linkUp().equals(Optional.of(true)) || info.isSyncing();
   }
 

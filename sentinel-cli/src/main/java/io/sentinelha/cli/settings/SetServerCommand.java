@@ -2,7 +2,11 @@ package io.sentinelha.cli.settings;
 
 import io.sentinelha.cli.client.CommandFailedException;
 import io.sentinelha.cli.client.GroupStatus;
+import io.sentinelha.cli.client.Poll;
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.status.RemedyCommands;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,6 +35,9 @@ import picocli.CommandLine.Parameters;
       "  sentinel set-server mymaster save 3600 1 300 100"
     })
 public final class SetServerCommand extends GroupChangeCommand {
+
+  /** A replica tries to connect every second. */
+  private static final Duration RECONNECT_TIME = Duration.ofSeconds(3);
 
   @Parameters(
       index = "1..*",
@@ -83,6 +90,11 @@ public final class SetServerCommand extends GroupChangeCommand {
     NodeState first = nodes.get(0);
     if (policy.isLossless()) {
       SettingChecks.endOfLossless(name, value, nodes).ifPresent(this::refuse);
+      nodes.forEach(
+          node -> SettingChecks.endOfSyncedWrites(node, name, value).ifPresent(plan::destroys));
+    }
+    if (name.startsWith("tls-") && !isForced()) {
+      requireLinksOfChangedReplicas(oldValues, currentValue(first));
     }
     if (name.startsWith("tls-")
         && first.setting("tls-replication").equals("yes")
@@ -105,6 +117,36 @@ public final class SetServerCommand extends GroupChangeCommand {
     return plan.step(
         "will set %s to '%s' (now %s) in %s"
             .formatted(name, value, list(oldValues), describe(nodes)));
+  }
+
+  /**
+   * An interrupted run may have left a replica with a value that was failing its test. The rollout
+   * tests only links that are up, so it could take that value for a good one.
+   */
+  private void requireLinksOfChangedReplicas(Map<NodeState, String> values, String ofMaster) {
+    values.forEach(
+        (node, present) -> {
+          if (present.equals(value) && !present.equals(ofMaster) && failsToLink(node)) {
+            refuse(
+                "%s has this value already, and cannot connect to its master. To take the value back, run: sentinel set-server %s %s %s"
+                    .formatted(
+                        node.address(),
+                        RemedyCommands.quote(master.get()),
+                        name,
+                        SettingChecks.isSecret(name)
+                            ? "OLD_VALUE"
+                            : RemedyCommands.quote(ofMaster)));
+          }
+        });
+  }
+
+  private static boolean failsToLink(NodeState replica) {
+    // A server without a role does not try to connect.
+    return replica.setting("tls-replication").equals("yes")
+        && replica.surveyed().primary().filter(Endpoint::isReachable).isPresent()
+        && !Poll.every(Duration.ofMillis(100))
+            .atMost(RECONNECT_TIME)
+            .until(() -> Rollout.isLinked(replica.liveConnection().info()));
   }
 
   /** A test that fails must not leave the master without a replica that its writes need. */

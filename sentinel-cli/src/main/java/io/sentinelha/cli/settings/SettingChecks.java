@@ -79,6 +79,19 @@ final class SettingChecks {
         : Optional.empty();
   }
 
+  /** Says why a node of a lossless group would no longer have every confirmed write on disk. */
+  static Optional<String> endOfSyncedWrites(NodeState node, String name, String value) {
+    boolean ends =
+        node.setting("appendonly").equals("yes")
+            && node.setting("appendfsync").equals("always")
+            && name.matches("appendfsync|no-appendfsync-on-rewrite")
+            && isLessDurable(name, node.setting(name), normalized(name, value));
+    return ends
+        ? Optional.of(
+            "this lets a power cut of several machines lose acknowledged writes of this lossless group")
+        : Optional.empty();
+  }
+
   private static Optional<String> limit(String name, String value, List<NodeState> nodes) {
     long number = value.matches("\\d{1,15}") ? Long.parseLong(value) : -1;
     long replicas = nodes.get(0).connection().facts().replication().replicas();
@@ -161,6 +174,7 @@ final class SettingChecks {
     List<String> syncs = List.of("no", "everysec", "always");
     return switch (name) {
       case "appendfsync" -> syncs.indexOf(after) < syncs.indexOf(before);
+      case "no-appendfsync-on-rewrite" -> before.equals("no") && after.equals("yes");
       case "save" -> after.isEmpty();
       case "min-replicas-to-write", "sync-replicas" ->
           Long.parseLong(after) < Long.parseLong(before);
