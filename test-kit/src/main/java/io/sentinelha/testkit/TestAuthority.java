@@ -78,12 +78,13 @@ public final class TestAuthority {
   private final X509Certificate certificate;
 
   /** Without an issuer, the certificate is self-signed. */
-  private TestAuthority(Path directory, Request request, Optional<TestAuthority> issuer)
+  private TestAuthority(
+      Path directory, Request request, KeyPair keys, Optional<TestAuthority> issuer)
       throws IOException, GeneralSecurityException {
     this.directory = directory;
     this.name = request.subject();
     this.type = request.key();
-    this.keys = type.keys();
+    this.keys = keys;
     this.certificate = issuer.orElse(this).sign(request, keys.getPublic());
     Files.writeString(certificateFile(), pem("CERTIFICATE", certificate.getEncoded()));
     Files.writeString(keyFile(), pem("PRIVATE KEY", keys.getPrivate().getEncoded()));
@@ -97,7 +98,7 @@ public final class TestAuthority {
 
   public static TestAuthority root(Path directory, Request request)
       throws IOException, GeneralSecurityException {
-    return new TestAuthority(directory, request, Optional.empty());
+    return new TestAuthority(directory, request, request.key().keys(), Optional.empty());
   }
 
   /** Creates a self-signed certificate for 127.0.0.1. */
@@ -123,7 +124,14 @@ public final class TestAuthority {
   }
 
   public TestAuthority issue(Request request) throws IOException, GeneralSecurityException {
-    return new TestAuthority(directory, request, Optional.of(this));
+    return new TestAuthority(directory, request, request.key().keys(), Optional.of(this));
+  }
+
+  /** Issues another certificate for the key of an earlier one. */
+  public TestAuthority renew(TestAuthority earlier, Request request)
+      throws IOException, GeneralSecurityException {
+    return new TestAuthority(
+        directory, request.withKey(earlier.type), earlier.keys, Optional.of(this));
   }
 
   public X509Certificate certificate() {

@@ -1,6 +1,7 @@
 package io.sentinelha.it.checker.commands;
 
 import io.sentinelha.group.Ports;
+import io.sentinelha.it.CheckedCommand;
 import io.sentinelha.it.checker.commands.GroupConfigs.InitFiles;
 import io.sentinelha.it.checker.commands.GroupShape.ServerProgram;
 import io.sentinelha.resp.client.RespClient;
@@ -22,6 +23,8 @@ import java.util.stream.Collectors;
 /** The processes of a run, and their files. */
 final class CheckedGroup implements AutoCloseable {
 
+  private static final String RELOADED = "Reloaded the configuration";
+
   final GroupShape shape;
 
   private final Map<String, CheckedProcess> processes = new LinkedHashMap<>();
@@ -33,10 +36,17 @@ final class CheckedGroup implements AutoCloseable {
     List<String> names = new ArrayList<>();
     shape.masters().forEach(master -> names.addAll(shape.nodesOf(master)));
     names.addAll(shape.supervisorNames());
+    if (shape.surroundings().hasProxy()) {
+      names.add(GroupShape.PROXY);
+    }
+    Optional<GroupCertificates> tls =
+        shape.surroundings().hasTls()
+            ? Optional.of(GroupCertificates.create(directory))
+            : Optional.empty();
     Map<String, Integer> ports = new HashMap<>();
     Iterator<Integer> free = Ports.free(names.size()).iterator();
     names.forEach(name -> ports.put(name, free.next()));
-    configs = new GroupConfigs(shape, ports, init);
+    configs = new GroupConfigs(shape, ports, init, tls);
     for (String name : names) {
       Path home = Files.createDirectory(directory.resolve(name));
       Path main = home.resolve(GroupConfigs.MAIN_FILE);
@@ -44,19 +54,34 @@ final class CheckedGroup implements AutoCloseable {
       if (shape.supervisorNames().contains(name)) {
         Files.writeString(main, configs.supervisor(name, home));
         command.addAll(List.of(launcher.toString(), "run", main.toString()));
+      } else if (name.equals(GroupShape.PROXY)) {
+        Files.writeString(main, configs.proxy(false, false));
+        command.addAll(List.of(launcher.toString(), "proxy", main.toString()));
       } else {
         for (Map.Entry<String, String> file : configs.node(name, home).entrySet()) {
           Files.writeString(home.resolve(file.getKey()), file.getValue());
         }
         int index = shape.nodes().indexOf(name);
-        command.addAll(
-            program(index < 0 ? ServerProgram.REDIS_7 : shape.servers().get(index), launcher));
-        // A command may have saved the delay with which the check slowed a rewrite down.
-        command.addAll(List.of(main.toString(), "--rdb-key-save-delay", "0"));
+        command.addAll(nodeCommand(index, launcher, main));
       }
       int port = Objects.requireNonNull(ports.get(name));
-      processes.put(name, new CheckedProcess(name, port, home, command));
+      processes.put(name, new CheckedProcess(name, port, home, command, tls));
     }
+  }
+
+  /** The second master has a negative index. */
+  private List<String> nodeCommand(int index, Path launcher, Path file) {
+    ServerProgram server = index < 0 ? ServerProgram.REDIS_7 : shape.servers().get(index);
+    List<String> command = new ArrayList<>(program(server, launcher));
+    // A command may have saved the delay with which the check slowed a rewrite down.
+    command.addAll(List.of(file.toString(), "--rdb-key-save-delay", "0"));
+    if (server == ServerProgram.BUNDLED) {
+      command.addAll(List.of("--replica-warm-up", "no"));
+    }
+    if (index >= 0 && shape.startsWithoutRoles()) {
+      command.addAll(List.of("--replicaof", "127.0.0.1", "0"));
+    }
+    return command;
   }
 
   /** Throws IllegalStateException if the variable that names the program is not set. */
@@ -94,11 +119,33 @@ final class CheckedGroup implements AutoCloseable {
     return shape.supervisorNames().stream().map(this::get).toList();
   }
 
+  List<CheckedProcess> proxies() {
+    return shape.surroundings().hasProxy() ? List.of(get(GroupShape.PROXY)) : List.of();
+  }
+
+  /** Does what the manual asks for between the two runs of change-password. */
+  void giveProxiesNewPassword(GroupFacts facts) throws IOException, InterruptedException {
+    boolean atSupervisors =
+        facts.passwords(supervisors().get(0).name, shape.proxyUser()).contains(TestPassword.NEW);
+    for (CheckedProcess proxy : proxies()) {
+      Files.writeString(
+          proxy.directory.resolve(GroupConfigs.MAIN_FILE), configs.proxy(true, atSupervisors));
+      long reloads = proxy.countInLog(RELOADED);
+      CheckedCommand.run(proxy.directory, "sh", "-c", "kill -HUP " + proxy.pid());
+      new GroupReadiness(this)
+          .await(
+              List.of(proxy),
+              () ->
+                  GroupReadiness.require(
+                      proxy.countInLog(RELOADED) > reloads, "the proxy does not reload"));
+    }
+  }
+
   Map<String, String> addresses() {
     return all().stream().collect(Collectors.toMap(one -> one.name, CheckedProcess::address));
   }
 
-  /** Starts the supervisors last, so that the order of the starts causes no failover. */
+  /** Starts the supervisors after the nodes, so that the order of the starts causes no failover. */
   void start(String master) throws IOException, InterruptedException {
     GroupReadiness readiness = new GroupReadiness(this);
     get(master).start();
@@ -108,15 +155,25 @@ final class CheckedGroup implements AutoCloseable {
         node.start();
       }
     }
-    readiness.awaitReplication(get(master));
+    if (shape.surroundings().isLossless()) {
+      for (CheckedProcess node : nodes()) {
+        readiness.awaitListening(node);
+      }
+    } else {
+      readiness.awaitReplication(get(master));
+    }
     for (CheckedProcess supervisor : supervisors()) {
       supervisor.start();
     }
+    for (CheckedProcess proxy : proxies()) {
+      proxy.start();
+    }
   }
 
-  /** Stops the supervisors first and the master last. */
+  /** Stops the proxy and the supervisors first, and the master last. */
   void stop(GroupFacts facts, boolean kills) throws IOException, InterruptedException {
-    List<CheckedProcess> order = new ArrayList<>(supervisors());
+    List<CheckedProcess> order = new ArrayList<>(proxies());
+    order.addAll(supervisors());
     nodes().stream().filter(node -> !node.name.equals(facts.master())).forEach(order::add);
     order.add(get(facts.master()));
     for (CheckedProcess process : order) {

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** A data node or supervisor of a run, with its own directory. */
+/** A data node, supervisor or proxy of a run, with its own directory. */
 final class CheckedProcess {
 
   private static final int EXIT_SECONDS = 60;
@@ -20,13 +20,21 @@ final class CheckedProcess {
   final Path directory;
 
   private final List<String> command;
+  private final Optional<GroupCertificates> tls;
+  private Optional<CheckerConnection> shared = Optional.empty();
   private Optional<ServerProcess> process = Optional.empty();
 
-  CheckedProcess(String name, int port, Path directory, List<String> command) {
+  CheckedProcess(
+      String name,
+      int port,
+      Path directory,
+      List<String> command,
+      Optional<GroupCertificates> tls) {
     this.name = name;
     this.port = port;
     this.directory = directory;
     this.command = command;
+    this.tls = tls;
   }
 
   /** Ignores SIGXFSZ, so that a limit on the size of files acts like a full disk. */
@@ -47,6 +55,7 @@ final class CheckedProcess {
   /** Also kills a child that writes a file. */
   void kill() {
     process.ifPresent(ServerProcess::close);
+    disconnect();
   }
 
   void stop() throws IOException, InterruptedException {
@@ -55,6 +64,10 @@ final class CheckedProcess {
     } catch (IllegalStateException stillRunning) {
       throw new RuleViolation(name + " does not exit on SIGTERM: " + endOfLog());
     }
+  }
+
+  long countInLog(String text) throws IOException {
+    return process.orElseThrow().output().lines().filter(line -> line.contains(text)).count();
   }
 
   String endOfLog() throws IOException {
@@ -66,15 +79,22 @@ final class CheckedProcess {
     return "127.0.0.1:" + port;
   }
 
-  /** Each use has a new connection, because the server may close idle ones. */
   CheckerConnection connect() throws IOException {
-    return new CheckerConnection(port);
+    return new CheckerConnection(port, tls);
   }
 
+  /** Shares one connection, because a TLS handshake for each poll would take most of the time. */
   RespValue call(String... words) throws IOException {
-    try (CheckerConnection connection = connect()) {
-      return connection.call(words);
+    if (shared.filter(CheckerConnection::isOpen).isEmpty()) {
+      disconnect();
+      shared = Optional.of(connect());
     }
+    return shared.orElseThrow().call(words);
+  }
+
+  private void disconnect() {
+    shared.ifPresent(CheckerConnection::close);
+    shared = Optional.empty();
   }
 
   String info(String field) throws IOException {

@@ -18,8 +18,9 @@ public final class CommandCheck extends SeededCheck<CommandSchedule> {
 
   @Override
   protected CommandSchedule draw(long seed) {
-    CommandSchedule drawn = CommandScheduleGenerator.draw(seed);
-    return hasStandby ? drawn.afterStandbyTrip() : drawn;
+    return hasStandby
+        ? CommandScheduleGenerator.drawPlain(seed).afterStandbyTrip()
+        : CommandScheduleGenerator.draw(seed);
   }
 
   @Override

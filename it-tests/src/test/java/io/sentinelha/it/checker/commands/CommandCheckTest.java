@@ -19,7 +19,7 @@ import org.junit.jupiter.api.TestReporter;
  */
 final class CommandCheckTest {
 
-  private static final List<Long> CI_SEEDS = List.of(106L, 124L);
+  private static final List<Long> CI_SEEDS = List.of(108L, 124L);
   private static final int SOAK_SEEDS = 100;
   private static final int PARALLEL = 2;
 

@@ -68,7 +68,7 @@ final class CommandRun {
     try (OperatorShell shell = new OperatorShell(launcher, directory, log)) {
       GroupShape shape = schedule.shape();
       Optional<InitFiles> init =
-          shape.logins() == LoginStyle.INIT ? Optional.of(shell.init()) : Optional.empty();
+          shape.logins() == LoginStyle.INIT ? Optional.of(shell.init(shape)) : Optional.empty();
       try (CheckedGroup group = new CheckedGroup(shape, launcher, directory, init)) {
         shell.writeLogins(group.profile());
         new CommandRun(schedule, group, shell, new OperatorFiles(group, directory), log).execute();
@@ -136,6 +136,13 @@ final class CommandRun {
       result = attempt(command, situation.withFile(copy.get()), Optional.empty());
     }
     int status = result.status();
+    if (status == 0 && addsProxyPassword(command)) {
+      group.giveProxiesNewPassword(facts);
+    }
+    if (!(command instanceof Backup || command instanceof Restore)) {
+      log.accept("new connections");
+      new GroupReadiness(group).awaitNewConnections(master());
+    }
     if (command instanceof Restore restore && restore.mode() != RestoreMode.DRY_RUN) {
       needsSavePoint = status != 0 || !restore.mode().flushes();
     }
@@ -145,6 +152,13 @@ final class CommandRun {
       throw new RuleViolation(
           "a backup after a flush exited " + status + ", and deleted the only one with the data");
     }
+  }
+
+  private boolean addsProxyPassword(OperatorCommand command) {
+    return command instanceof ChangePassword change
+        && !change.finishes()
+        && change.master().equals(GroupShape.MASTER)
+        && change.user().equals(group.shape.proxyUser());
   }
 
   private Optional<Path> recommendedCopy(OperatorCommand command, CommandResult result)
@@ -227,7 +241,8 @@ final class CommandRun {
     facts = reader.read();
     List<String> violations = new ArrayList<>();
     CommandVerdict.differences(expected, facts).ifPresent(violations::add);
-    if (!facts.master().equals(expected.master())) {
+    // A lossless group elects its master again after a restart.
+    if (!facts.master().equals(expected.master()) && !group.shape.surroundings().isLossless()) {
       violations.add("there was a failover");
     }
     RuleViolation.throwIfAny(context, violations);

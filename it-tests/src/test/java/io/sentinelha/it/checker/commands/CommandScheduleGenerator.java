@@ -24,7 +24,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 
-/** Draws a schedule from a seed: a shape, two of an operator's tasks, and perhaps an accident. */
+/**
+ * Draws a schedule from a seed: a shape, two of an operator's tasks, the steps that its
+ * surroundings call for, and perhaps an accident.
+ */
 final class CommandScheduleGenerator {
 
   private enum OperatorTask {
@@ -52,13 +55,27 @@ final class CommandScheduleGenerator {
   private final GroupShape shape;
   private final List<ScheduleStep> steps = new ArrayList<>();
 
-  private CommandScheduleGenerator(long seed) {
+  private CommandScheduleGenerator(long seed, boolean hasSurroundings) {
     random = new SplittableRandom(seed);
-    shape = drawShape();
+    if (hasSurroundings) {
+      var surroundings = new SurroundingsGenerator(new SplittableRandom(seed).split());
+      shape = surroundings.surround(drawShape());
+      steps.addAll(surroundings.drawSteps(shape));
+    } else {
+      shape = drawShape();
+    }
   }
 
   static CommandSchedule draw(long seed) {
-    var generator = new CommandScheduleGenerator(seed);
+    return complete(seed, new CommandScheduleGenerator(seed, true));
+  }
+
+  /** Without TLS, a proxy or a lossless level. */
+  static CommandSchedule drawPlain(long seed) {
+    return complete(seed, new CommandScheduleGenerator(seed, false));
+  }
+
+  private static CommandSchedule complete(long seed, CommandScheduleGenerator generator) {
     generator.drawTasks().forEach(generator::add);
     return new CommandSchedule(
         seed,
@@ -95,7 +112,8 @@ final class CommandScheduleGenerator {
         persistence,
         isUnsuitable ? Peculiarity.NONE : peculiarity,
         mayDiffer && percent(40),
-        percent(20));
+        percent(20),
+        Surroundings.NONE);
   }
 
   private List<ServerProgram> drawServers() {
@@ -175,7 +193,7 @@ final class CommandScheduleGenerator {
   }
 
   private void addDrift() {
-    if (shape.logins() != LoginStyle.INIT && percent(15)) {
+    if (shape.logins() != LoginStyle.INIT && !shape.surroundings().isLossless() && percent(15)) {
       steps.addAll(List.of(Activity.DRIFT_TO_UNUSABLE_VALUE, new CopyConfig(true, true)));
       return;
     }
@@ -220,6 +238,13 @@ final class CommandScheduleGenerator {
 
   /** Leaves out the accidents that would harm the group even without a command. */
   private boolean canStrike(AccidentKind kind, OperatorCommand command) {
+    // A replica that is left with a bad certificate needs a repair, not a second run.
+    boolean breaksLink =
+        command instanceof SetServer set && set.isDoubtful() && set.name().startsWith("tls-");
+    boolean changesNoNode = command instanceof HarmfulCommand || command instanceof MonitorWithFile;
+    if (breaksLink || changesNoNode) {
+      return false;
+    }
     boolean replicasAreSound =
         shape.peculiarity() != Peculiarity.REPLICA_WITHOUT_FLUSHALL
             && !steps.contains(Activity.DRIFT_TO_UNUSABLE_VALUE);
@@ -235,8 +260,7 @@ final class CommandScheduleGenerator {
                   && restore.source() == SourceKind.LIVE_SNAPSHOT);
       // Redis exits if it cannot append a write, and the JVM's heap may be a file.
       case FULL_DISK ->
-          command instanceof Backup
-              || (!(command instanceof Restore) && shape.servers().get(0) != ServerProgram.BUNDLED);
+          command instanceof Backup || (!(command instanceof Restore) && !shape.isBundled());
     };
   }
 

@@ -73,6 +73,7 @@ final class CommandVerdict {
     if (!attempt.after().master().equals(attempt.before().master()) && !crashed(attempt)) {
       found.add("it caused a failover");
     }
+    attempt.command().wrongAnswer(attempt.result()).ifPresent(found::add);
     if (showsPassword(attempt.result().output())) {
       found.add("it printed a password");
     }

@@ -33,7 +33,8 @@ final class CommandVerdictTest {
           PersistenceStyle.SNAPSHOTS,
           Peculiarity.NONE,
           false,
-          false);
+          false,
+          Surroundings.NONE);
 
   private static final GroupFacts BEFORE =
       new GroupFacts("node0", Map.of())
@@ -77,6 +78,15 @@ final class CommandVerdictTest {
     assertThat(judge(all, CTRL_C, 130, withData(Map.of()))).isEmpty();
     assertThat(judge(all, CTRL_C, 130, withData(Map.of("0 cart:1", "half")))).hasSize(1);
     assertThat(judge(carts, CTRL_C, 130, withData(Map.of("0 cart:1", "whole")))).hasSize(1);
+  }
+
+  @Test
+  void aHarmfulCommandMustBeRefusedForItsOwnReason() {
+    var harmful = new HarmfulCommand("set-server mymaster appendfsync no", "--yes");
+
+    assertThat(harmful.wrongAnswer(new CommandResult(1, "add --yes"))).isEmpty();
+    assertThat(harmful.wrongAnswer(new CommandResult(1, "connection refused"))).isPresent();
+    assertThat(judge(harmful, Optional.empty(), 0, BEFORE)).hasSize(1);
   }
 
   @Test

@@ -2,8 +2,10 @@ package io.sentinelha.it.checker.commands;
 
 import io.sentinelha.it.checker.commands.GroupFacts.FactKind;
 import io.sentinelha.it.checker.commands.GroupShape.Peculiarity;
+import io.sentinelha.it.checker.commands.OperatorShell.CommandResult;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -85,6 +87,13 @@ final class DataCommands {
       return situation
           .facts()
           .with(situation.shape().nodes(), FactKind.DATA, data -> restore(saved, data));
+    }
+
+    @Override
+    public Optional<String> wrongAnswer(CommandResult result) {
+      return source.needsAppendOnlyFile() && result.output().contains("checksum verified")
+          ? Optional.of("it claims that an append-only file has a checksum")
+          : Optional.empty();
     }
 
     private void restore(Map<String, String> saved, Map<String, String> data) {

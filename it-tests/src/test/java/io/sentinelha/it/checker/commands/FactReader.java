@@ -1,5 +1,6 @@
 package io.sentinelha.it.checker.commands;
 
+import io.sentinelha.it.checker.RuleViolation;
 import io.sentinelha.it.checker.commands.GroupFacts.Fact;
 import io.sentinelha.it.checker.commands.GroupFacts.FactKind;
 import io.sentinelha.resp.RespValue;
@@ -12,12 +13,13 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Observes every process as a client.
+ * Observes every process as a client, on a new connection.
  *
  * @param ignoresTemporaryKeys whether an interrupted restore may have left keys that expire soon
  */
@@ -27,34 +29,57 @@ record FactReader(CheckedGroup group, boolean ignoresTemporaryKeys) {
   GroupFacts read() throws IOException, InterruptedException {
     CheckedProcess master = new GroupReadiness(group).awaitHealthy();
     Map<Fact, String> facts = new HashMap<>();
-    for (CheckedProcess process : group.all()) {
+    for (CheckedProcess process :
+        Stream.concat(group.nodes().stream(), group.supervisors().stream()).toList()) {
       Map<FactKind, Map<String, String>> own = new EnumMap<>(FactKind.class);
-      own.put(FactKind.LOGIN, logins(process));
-      if (group.nodes().contains(process)) {
-        try (CheckerConnection connection = process.connect()) {
+      try (CheckerConnection connection = process.connect()) {
+        if (group.nodes().contains(process)) {
           own.put(FactKind.SETTING, settings(connection));
           own.put(FactKind.PERMISSION, permissions(connection));
+          own.put(FactKind.DATA, data(connection));
+        } else {
+          own.put(FactKind.SETTING, supervisorSettings(connection));
         }
-        own.put(FactKind.DATA, data(process));
+        own.put(FactKind.LOGIN, logins(connection));
       }
       own.forEach(
           (kind, values) ->
               values.forEach(
                   (name, value) -> facts.put(new Fact(process.name, kind, name), value)));
     }
-    return new GroupFacts(master.name, facts);
+    GroupFacts all = new GroupFacts(master.name, facts);
+    requireLoginsAtProxies(all.of(master.name, FactKind.LOGIN).keySet());
+    return all;
   }
 
-  private static Map<String, String> logins(CheckedProcess process) throws IOException {
+  private void requireLoginsAtProxies(Set<String> ofMaster) throws IOException {
+    for (CheckedProcess proxy : group.proxies()) {
+      try (CheckerConnection connection = proxy.connect()) {
+        Set<String> accepted = logins(connection).keySet();
+        if (!accepted.equals(ofMaster)) {
+          throw new RuleViolation("the proxy accepts " + accepted + ", and the master " + ofMaster);
+        }
+      }
+    }
+  }
+
+  private static Map<String, String> supervisorSettings(CheckerConnection connection)
+      throws IOException {
+    Map<String, String> fields =
+        RespClient.toMap(connection.call("SENTINEL", "MASTER", GroupShape.MASTER));
+    fields.keySet().retainAll(Set.of("quorum", "parallel-syncs", "down-after-milliseconds"));
+    return fields;
+  }
+
+  /** Leaves the connection logged in as another user. */
+  private static Map<String, String> logins(CheckerConnection connection) throws IOException {
     Map<String, List<String>> attempts = new LinkedHashMap<>();
     for (String user : TestPassword.USERS) {
       for (TestPassword password : TestPassword.values()) {
         attempts.put(password.loginOf(user), List.of("AUTH", user, password.of(user)));
       }
     }
-    try (CheckerConnection connection = process.connect()) {
-      return accepted(connection, attempts);
-    }
+    return accepted(connection, attempts);
   }
 
   private static Map<String, String> permissions(CheckerConnection connection) throws IOException {
@@ -87,18 +112,21 @@ record FactReader(CheckedGroup group, boolean ignoresTemporaryKeys) {
 
   /** A digest of every key with its expiry time, and of every library. */
   Map<String, String> data(CheckedProcess node) throws IOException {
-    Map<String, String> data = new HashMap<>();
     try (CheckerConnection connection = node.connect()) {
-      for (RespValue library :
-          RespClient.elements(connection.call("FUNCTION", "LIST", "WITHCODE"))) {
-        Map<String, String> fields = RespClient.toMap(library);
-        data.put("library " + fields.get("library_name"), "" + fields.get("library_code"));
-      }
-      for (String database : RespClient.info(connection.call("INFO", "keyspace")).keySet()) {
-        String number = database.substring("db".length());
-        connection.call("SELECT", number);
-        keys(connection).forEach((key, digest) -> data.put(number + " " + key, digest));
-      }
+      return data(connection);
+    }
+  }
+
+  private Map<String, String> data(CheckerConnection connection) throws IOException {
+    Map<String, String> data = new HashMap<>();
+    for (RespValue library : RespClient.elements(connection.call("FUNCTION", "LIST", "WITHCODE"))) {
+      Map<String, String> fields = RespClient.toMap(library);
+      data.put("library " + fields.get("library_name"), "" + fields.get("library_code"));
+    }
+    for (String database : RespClient.info(connection.call("INFO", "keyspace")).keySet()) {
+      String number = database.substring("db".length());
+      connection.call("SELECT", number);
+      keys(connection).forEach((key, digest) -> data.put(number + " " + key, digest));
     }
     return data;
   }

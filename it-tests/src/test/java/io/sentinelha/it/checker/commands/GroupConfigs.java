@@ -1,12 +1,17 @@
 package io.sentinelha.it.checker.commands;
 
+import io.sentinelha.core.acl.StandardUser;
 import io.sentinelha.it.checker.commands.GroupShape.LoginStyle;
 import io.sentinelha.it.checker.commands.GroupShape.Peculiarity;
 import io.sentinelha.it.checker.commands.GroupShape.PersistenceStyle;
+import io.sentinelha.it.checker.commands.Surroundings.ProxyStyle;
+import io.sentinelha.it.checker.commands.Surroundings.TlsStyle;
+import io.sentinelha.resp.lines.ConfigTokens;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -18,7 +23,11 @@ import java.util.stream.Collectors;
  * @param ports by the name of the process
  * @param init the files of one machine from {@code sentinel init}, if the shape needs them
  */
-record GroupConfigs(GroupShape shape, Map<String, Integer> ports, Optional<InitFiles> init) {
+record GroupConfigs(
+    GroupShape shape,
+    Map<String, Integer> ports,
+    Optional<InitFiles> init,
+    Optional<GroupCertificates> tls) {
 
   static final String MAIN_FILE = "main.conf";
   static final String INCLUDED_FILE = "included.conf";
@@ -31,7 +40,7 @@ record GroupConfigs(GroupShape shape, Map<String, Integer> ports, Optional<InitF
   Map<String, String> node(String name, Path directory) {
     Map<String, String> files = new HashMap<>();
     String include = "include " + directory.resolve(INCLUDED_FILE) + "\n";
-    String main = replication(name) + persistence(name);
+    String main = replication(name) + persistence(name) + guarantee(name);
     if (shape.logins() == LoginStyle.ACL_FILE) {
       files.put("users.acl", nodeUsers());
       main += "aclfile " + directory.resolve("users.acl") + "\n";
@@ -64,7 +73,60 @@ record GroupConfigs(GroupShape shape, Map<String, Integer> ports, Optional<InitF
   }
 
   private String listener(String name, Path directory) {
-    return "bind 127.0.0.1\nport %d\ndir %s\n".formatted(ports.get(name), directory);
+    return listener(name) + "dir " + directory + "\n";
+  }
+
+  private String listener(String name) {
+    if (tls.isEmpty()) {
+      return "bind 127.0.0.1\nport %d\n".formatted(ports.get(name));
+    }
+    return """
+    bind 127.0.0.1
+    port 0
+    tls-port %d
+    tls-replication yes
+    tls-auth-clients %s
+    tls-ca-cert-file %s
+    tls-cert-file %s
+    tls-key-file %s
+    """
+        .formatted(
+            ports.get(name),
+            isMutual() ? "yes" : "no",
+            tls.get().authority().certificateFile(),
+            tls.get().node().certificateFile(),
+            tls.get().node().keyFile());
+  }
+
+  private boolean isMutual() {
+    return shape.surroundings().tls() == TlsStyle.MUTUAL;
+  }
+
+  private String guarantee(String name) {
+    if (!shape.surroundings().isLossless() || name.equals(GroupShape.SECOND_MASTER)) {
+      return "";
+    }
+    return "appendfsync always\n"
+        + (shape.isBundled() ? "sync-replicas 1\nsync-requires-term yes\n" : "");
+  }
+
+  /** The arguments say where the proxy logs in with its new password. */
+  String proxy(boolean isNewAtNodes, boolean isNewAtSupervisors) {
+    String user = shape.proxyUser();
+    String changed = ConfigTokens.quote(TestPassword.NEW.of(user));
+    String text =
+        listener(GroupShape.PROXY)
+            + "master %s\nsentinels %s\n".formatted(GroupShape.MASTER, supervisorAddresses());
+    if (shape.logins() != LoginStyle.OPEN || isNewAtNodes) {
+      text += "masteruser %s\nmasterauth %s\n".formatted(user, isNewAtNodes ? changed : old(user));
+    }
+    if (shape.logins() != LoginStyle.OPEN) {
+      String first = shape.logins().hasNamedUsers() ? old(user) : supervisorPassword();
+      text +=
+          "sentinel-user %s\nsentinel-pass %s\n"
+              .formatted(user, isNewAtSupervisors ? changed : first);
+    }
+    return text + (shape.surroundings().proxy() == ProxyStyle.WAITING ? "wait-replicas 1\n" : "");
   }
 
   private String replication(String name) {
@@ -111,6 +173,7 @@ record GroupConfigs(GroupShape shape, Map<String, Integer> ports, Optional<InitF
         + "user default off %s\n".formatted(ALL_RIGHTS)
         + user("admin", ALL_RIGHTS)
         + user("supervisor", ALL_RIGHTS)
+        + user(GroupShape.PROXY, StandardUser.PROXY.rulesOnDataNodes(false))
         + user("replication", "+psync +sync +replconf +ping");
   }
 
@@ -120,7 +183,7 @@ record GroupConfigs(GroupShape shape, Map<String, Integer> ports, Optional<InitF
     for (String master : shape.masters()) {
       List<String> settings = new ArrayList<>();
       int port = Objects.requireNonNull(ports.get(shape.nodesOf(master).get(0)));
-      settings.add("monitor %s 127.0.0.1 " + port + " " + (shape.supervisors() / 2 + 1));
+      settings.add("monitor %s 127.0.0.1 " + port + " " + shape.quorum());
       settings.add("down-after-milliseconds %s 60000");
       settings.add("connection-refused-down-after-milliseconds %s 300");
       settings.add("failover-timeout %s 10000");
@@ -135,9 +198,27 @@ record GroupConfigs(GroupShape shape, Map<String, Integer> ports, Optional<InitF
       }
       settings.forEach(line -> text.append("sentinel " + line.replace("%s", master) + "\n"));
     }
-    init.ifPresent(
-        files -> text.append(linesOfInit(files.supervisor(), "sentinel write-safety .*")));
-    return text.toString();
+    tls.ifPresent(files -> text.append("sentinel tls-verify-hostnames yes\n"));
+    return text + writeSafety();
+  }
+
+  private String writeSafety() {
+    if (!shape.surroundings().isLossless()) {
+      return init.map(files -> linesOfInit(files.supervisor(), "sentinel write-safety .*"))
+          .orElse("");
+    }
+    String level = shape.surroundings().guarantee().name().toLowerCase(Locale.ROOT);
+    String line = "sentinel write-safety %s %s\n".formatted(GroupShape.MASTER, level);
+    if (!shape.startsWithoutRoles()) {
+      return line;
+    }
+    return shape.nodes().stream()
+        .skip(1)
+        .map(
+            node ->
+                "sentinel known-replica %s 127.0.0.1 %d\n"
+                    .formatted(GroupShape.MASTER, ports.get(node)))
+        .collect(Collectors.joining("", line, ""));
   }
 
   private String supervisorUsers() {
@@ -149,6 +230,7 @@ record GroupConfigs(GroupShape shape, Map<String, Integer> ports, Optional<InitF
           case USER_LINES, ACL_FILE ->
               "user default off\n"
                   + user("admin", "&* +@all")
+                  + user(GroupShape.PROXY, StandardUser.PROXY.rulesOnSupervisors())
                   + user("app", "&* +ping +subscribe +sentinel|get-master-addr-by-name")
                   + peer.formatted("admin", old("admin"));
           case INIT ->
@@ -163,11 +245,17 @@ record GroupConfigs(GroupShape shape, Map<String, Integer> ports, Optional<InitF
         : old("default");
   }
 
+  private String supervisorAddresses() {
+    return shape.supervisorNames().stream()
+        .map(name -> "127.0.0.1:" + ports.get(name))
+        .collect(Collectors.joining(","));
+  }
+
   String profile() {
     String supervisors =
-        shape.supervisorNames().stream()
-            .map(name -> "127.0.0.1:" + ports.get(name))
-            .collect(Collectors.joining(",", "supervisors ", "\n"));
+        "supervisors %s\n".formatted(supervisorAddresses())
+            + (tls.isPresent() ? "cacert ca.crt\n" : "")
+            + (isMutual() ? "cert node.crt\nkey node.key\n" : "");
     if (shape.logins().hasNamedUsers()) {
       return supervisors
           + "user admin\npassword %s\nserver-user admin\nserver-password %1$s\n"

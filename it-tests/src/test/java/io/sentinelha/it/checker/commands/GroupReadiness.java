@@ -26,7 +26,8 @@ record GroupReadiness(CheckedGroup group) {
   }
 
   void awaitListening(CheckedProcess node) throws IOException, InterruptedException {
-    await(List.of(node), () -> node.call("DBSIZE"));
+    await(
+        List.of(node), () -> require(node.info("loading").equals("0"), node.name + " is loading"));
   }
 
   void awaitReplication(CheckedProcess master) throws IOException, InterruptedException {
@@ -40,7 +41,7 @@ record GroupReadiness(CheckedGroup group) {
         () -> require(!master(GroupShape.MASTER).equals(former), "there was no failover"));
   }
 
-  /** Returns the master, once it accepts writes, and all replicas and supervisors have it. */
+  /** Returns the master, once it accepts writes, and all other processes have it. */
   CheckedProcess awaitHealthy() throws IOException, InterruptedException {
     await(
         group.all(),
@@ -53,7 +54,31 @@ record GroupReadiness(CheckedGroup group) {
           }
           requireReplication(master(GroupShape.MASTER));
         });
-    return master(GroupShape.MASTER);
+    CheckedProcess master = master(GroupShape.MASTER);
+    for (CheckedProcess proxy : group.proxies()) {
+      await(group.all(), () -> requireWrite(proxy));
+      awaitReplication(master);
+    }
+    return master;
+  }
+
+  /** An open connection outlives the certificate and the password with which it was made. */
+  void awaitNewConnections(CheckedProcess master) throws IOException, InterruptedException {
+    master.call("CLIENT", "KILL", "TYPE", "replica");
+    master.call("CLIENT", "KILL", "TYPE", "normal");
+    if (!awaitHealthy().equals(master)) {
+      throw new RuleViolation("there was a failover when the master's connections were closed");
+    }
+  }
+
+  /** The write is replicated, but leaves the data as it was. */
+  private static void requireWrite(CheckedProcess proxy) throws IOException {
+    try (CheckerConnection connection = proxy.connect()) {
+      connection.call(
+          "EVAL", "redis.call('SET', KEYS[1], 1); return redis.call('DEL', KEYS[1])", "1", "probe");
+    } catch (IOException e) {
+      throw new IOException("a write through the proxy fails: " + e.getMessage(), e);
+    }
   }
 
   void await(List<CheckedProcess> running, Requirement requirement)

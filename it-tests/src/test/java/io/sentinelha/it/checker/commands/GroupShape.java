@@ -18,12 +18,16 @@ record GroupShape(
     PersistenceStyle persistence,
     Peculiarity peculiarity,
     boolean hasBackupReplica,
-    boolean hasSecondMaster) {
+    boolean hasSecondMaster,
+    Surroundings surroundings) {
 
   static final String MASTER = "mymaster";
 
   /** The name of the second master, and of its only process. */
   static final String SECOND_MASTER = "cache";
+
+  /** The name of the proxy's process, and of its user if the users have names. */
+  static final String PROXY = "proxy";
 
   enum ServerProgram {
     REDIS_7,
@@ -71,6 +75,22 @@ record GroupShape(
     }
   }
 
+  boolean isBundled() {
+    return servers.get(0) == ServerProgram.BUNDLED;
+  }
+
+  boolean startsWithoutRoles() {
+    return surroundings.isLossless() && !isBundled();
+  }
+
+  String proxyUser() {
+    return logins.hasNamedUsers() ? PROXY : "default";
+  }
+
+  int quorum() {
+    return supervisors / 2 + 1;
+  }
+
   List<String> nodes() {
     return IntStream.range(0, servers.size()).mapToObj(i -> "node" + i).toList();
   }
@@ -100,7 +120,7 @@ record GroupShape(
 
   @Override
   public String toString() {
-    return "%s, %d supervisor%s, logins %s, persistence %s%s%s%s"
+    return "%s, %d supervisor%s, logins %s, persistence %s%s%s%s%s"
         .formatted(
             servers.stream().distinct().map(Enum::name).collect(Collectors.joining("+")),
             supervisors,
@@ -109,6 +129,7 @@ record GroupShape(
             persistence,
             peculiarity == Peculiarity.NONE ? "" : ", " + peculiarity,
             hasBackupReplica ? ", a backup replica" : "",
-            hasSecondMaster ? ", a second master" : "");
+            hasSecondMaster ? ", a second master" : "",
+            surroundings);
   }
 }

@@ -1,5 +1,6 @@
 package io.sentinelha.it.checker.commands;
 
+import io.sentinelha.it.checker.commands.OperatorShell.CommandResult;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +47,11 @@ non-sealed interface OperatorCommand extends ScheduleStep {
 
   /** The facts after exit status 0. */
   GroupFacts predict(Situation situation);
+
+  /** Says what is wrong with the exit status or the output, whatever the facts are. */
+  default Optional<String> wrongAnswer(CommandResult result) {
+    return Optional.empty();
+  }
 
   /** Whether the command has a reason to refuse even without an accident. */
   default boolean mayRefuse(Situation situation) {

@@ -8,9 +8,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import java.util.zip.GZIPOutputStream;
 
-/** The backups and copies that the operator keeps for a restore. */
+/** The backups and copies that the operator keeps for a restore, and other input files. */
 final class OperatorFiles {
+
+  static final String ZEROS = "zeros.gz";
 
   private final CheckedGroup group;
   private final Path directory;
@@ -20,6 +23,12 @@ final class OperatorFiles {
     this.group = group;
     this.directory = directory;
     this.backups = Files.createDirectory(directory.resolve(DataCommands.BACKUP_DIRECTORY));
+    for (MonitorWithFile command : MonitorWithFile.values()) {
+      Files.writeString(directory.resolve(command.file()), command.text(group.shape.logins()));
+    }
+    try (var zeros = new GZIPOutputStream(Files.newOutputStream(directory.resolve(ZEROS)))) {
+      zeros.write(new byte[1 << 20]);
+    }
   }
 
   /** Returns the file that a restore is to be given. */

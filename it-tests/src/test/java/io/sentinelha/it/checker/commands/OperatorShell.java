@@ -44,13 +44,23 @@ public final class OperatorShell implements AutoCloseable {
   }
 
   /** The addresses appear only in lines that the check leaves out. */
-  InitFiles init() throws IOException, InterruptedException {
+  InitFiles init(GroupShape shape) throws IOException, InterruptedException {
     String hosts = "198.18.0.1,198.18.0.2,198.18.0.3";
-    CommandResult result = run(List.of("init", "init", "--hosts", hosts, "--no-tls", "--no-proxy"));
+    boolean isBundled = shape.isBundled() && shape.surroundings().isLossless();
+    CommandResult result =
+        run(
+            List.of(
+                "init",
+                "init",
+                "--hosts",
+                hosts,
+                "--no-tls",
+                "--server",
+                isBundled ? "bundled" : "redis"));
     GroupReadiness.require(result.status() == 0, "init failed: " + result.output());
     Path machine = directory.resolve("init/198.18.0.1");
     return new InitFiles(
-        Files.readString(machine.resolve("redis.conf")),
+        Files.readString(machine.resolve(isBundled ? "server.conf" : "redis.conf")),
         Files.readString(machine.resolve("sentinel.conf")));
   }
 

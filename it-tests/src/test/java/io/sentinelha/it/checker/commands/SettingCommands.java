@@ -20,7 +20,8 @@ final class SettingCommands {
           "notify-keyspace-events",
           "replica-read-only");
 
-  static final List<String> NOT_COPIED = List.of("replica-priority", "slowlog-max-len");
+  static final List<String> NOT_COPIED =
+      List.of("replica-priority", "slowlog-max-len", "tls-cert-file", "sync-requires-term");
 
   private SettingCommands() {}
 

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Makes the group the standby of a lone server, and then a primary again. */
@@ -70,7 +71,7 @@ record StandbyCommands(CheckedGroup group, OperatorShell shell, FactReader reade
     command.add(
         Files.writeString(home.resolve("source.conf"), config.formatted(port, USER, PASSWORD))
             .toString());
-    return new CheckedProcess("source", port, home, command);
+    return new CheckedProcess("source", port, home, command, Optional.empty());
   }
 
   private CheckedProcess proxy(Path home, int port, int linkPort, CheckedProcess source)
@@ -93,7 +94,11 @@ record StandbyCommands(CheckedGroup group, OperatorShell shell, FactReader reade
         .forEach(name -> lines.add(name + PASSWORD));
     Path file = Files.write(home.resolve("proxy.conf"), lines);
     return new CheckedProcess(
-        "proxy", port, home, List.of(shell.launcher.toString(), "proxy", file.toString()));
+        "proxy",
+        port,
+        home,
+        List.of(shell.launcher.toString(), "proxy", file.toString()),
+        Optional.empty());
   }
 
   private void require(String line) throws IOException, InterruptedException {

@@ -10,7 +10,7 @@ enum TestPassword {
   LOOKUP("%s-lookup-secret");
 
   static final List<String> USERS =
-      List.of("default", "admin", "app", "reports", "replication", "supervisor");
+      List.of("default", "admin", "app", "reports", "replication", "supervisor", GroupShape.PROXY);
 
   /** No command touches this user, so that the check can always look. */
   static final String CHECKER = "checker";
