@@ -11,7 +11,6 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.socket.nio.NioSocketChannel;
-import io.netty.handler.codec.DecoderException;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import io.sentinelha.core.engine.Endpoint;
@@ -49,8 +48,6 @@ record HandshakeProbe(EventLoopGroup threads, TlsSettings tls, Optional<String> 
             .group(threads)
             .channel(NioSocketChannel.class)
             .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
-            // A failed write must not discard the alert that explains it.
-            .option(ChannelOption.AUTO_CLOSE, false)
             .handler(
                 new ChannelInitializer<Channel>() {
                   @Override
@@ -71,21 +68,23 @@ record HandshakeProbe(EventLoopGroup threads, TlsSettings tls, Optional<String> 
         .addListener(
             done -> {
               Throwable cause = done.cause();
+
               if (done.isSuccess()) {
                 Handshake accepted =
                     new Handshake(tls.files().path(chain(handler)), Optional.empty());
                 channel
                     .closeFuture()
-                    .addListener(
-                        closed ->
-                            then.accept(reply.alert.map(HandshakeProbe::failure).orElse(accepted)));
+                    .addListener(closed -> then.accept(reply.refusal.orElse(accepted)));
                 // In a later task, so that the last handshake message is sent first.
                 channel
                     .eventLoop()
                     .execute(() -> channel.writeAndFlush(Unpooled.copiedBuffer(QUIT, UTF_8)));
                 channel
                     .eventLoop()
-                    .schedule(() -> channel.close(), CONNECT_MILLIS, TimeUnit.MILLISECONDS);
+                    .schedule(
+                        () -> reply.end(channel, Optional.empty()),
+                        CONNECT_MILLIS,
+                        TimeUnit.MILLISECONDS);
                 return;
               }
               if (cause instanceof SSLHandshakeException
@@ -108,23 +107,35 @@ record HandshakeProbe(EventLoopGroup threads, TlsSettings tls, Optional<String> 
 
   /** Closes the connection at the server's first reply, or at its alert. */
   private static final class FirstReply extends SimpleChannelInboundHandler<Object> {
-    private Optional<Throwable> alert = Optional.empty();
-    private boolean hasReplied;
 
-    @Override
-    protected void channelRead0(ChannelHandlerContext ctx, Object message) {
-      hasReplied = true;
-      ctx.close();
+    /** A reset of the connection can overtake the alert, so an end without a reply counts too. */
+    private Optional<Handshake> refusal =
+        Optional.of(
+            new Handshake(
+                List.of(),
+                Optional.of(
+                    HandshakeFailure.TLS + " it closed the connection after the handshake")));
+
+    private boolean hasEnded;
+
+    void end(Channel channel, Optional<Handshake> result) {
+      if (!hasEnded) {
+        hasEnded = true;
+        refusal = result;
+      }
+      channel.close();
     }
 
     @Override
-    public void exceptionCaught(ChannelHandlerContext ctx, Throwable failure) {
-      if (!hasReplied
-          && failure instanceof DecoderException
-          && failure.getCause() instanceof SSLException) {
-        alert = Optional.of(failure);
-      }
-      ctx.close();
+    protected void channelRead0(ChannelHandlerContext ctx, Object message) {
+      end(ctx.channel(), Optional.empty());
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+      end(
+          ctx.channel(),
+          cause.getCause() instanceof SSLException ? Optional.of(failure(cause)) : refusal);
     }
   }
 }
