@@ -61,9 +61,11 @@ function remedy({ remedy: text, command, lastResort }, label = "What to do") {
   ];
 }
 
+const namesMaster = (command, name) => command.arguments.some((word) => word === name || word === `--master=${name}`);
+
 /** The remedy of a shared problem can name a master; it is the first one's. */
 const remedyOf = ({ finding, names }) =>
-  names.length > 1 && finding.steps.some((step) => step.commands.some((command) => command.arguments.includes(names[0])))
+  names.length > 1 && finding.steps.some((step) => step.commands.some((command) => namesMaster(command, names[0])))
     ? remedy(finding, `What to do, for example for ${names[0]}`)
     : remedy(finding);
 

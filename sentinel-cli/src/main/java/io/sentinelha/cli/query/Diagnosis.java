@@ -9,6 +9,7 @@ import io.sentinelha.core.status.Finding;
 import io.sentinelha.core.status.Finding.Severity;
 import io.sentinelha.core.status.FindingCode;
 import io.sentinelha.core.status.Remedy;
+import io.sentinelha.core.status.RemedyCommands;
 import io.sentinelha.core.status.RoughDuration;
 import io.sentinelha.core.status.ShellCommand;
 import io.sentinelha.core.status.health.Disagreement;
@@ -80,9 +81,13 @@ final class Diagnosis {
   private void notChecked(String address, CommandFailedException why, boolean countsAsUp) {
     String text = "supervisor " + address + " was not checked: " + why.text();
     String remedy =
-        why.status() == CommandFailedException.FAILED
-            ? "none if it is a Redis Sentinel; otherwise upgrade it"
-            : "check it from its own machine";
+        switch (why.status()) {
+          case CommandFailedException.FAILED ->
+              "none if it is a Redis Sentinel; otherwise upgrade it";
+          case CommandFailedException.ACCESS_DENIED ->
+              "give your user the same password and permissions on every supervisor";
+          default -> "check it from its own machine";
+        };
     // One that this machine cannot reach at all may only be behind a firewall.
     boolean isLate = countsAsUp && why.isLate();
     add("", FindingCode.NOT_ASKED.of(isLate ? Severity.WARNING : Severity.ADVICE, text, remedy));
@@ -151,7 +156,8 @@ final class Diagnosis {
     Remedy remedy =
         Remedy.of("choose one VALUE: ")
             .then(
-                ShellCommand.of("sentinel", "set", "--all", name, key, "VALUE")
+                ShellCommand.of(
+                        "sentinel", "set", "--all", RemedyCommands.nameArgument(name), key, "VALUE")
                     .withConnection(connection.to(supervisor)));
     // Supervisors would undo each other's settings on the servers, and any of them may lead.
     Severity severity = key.equals("write-safety") ? Severity.WARNING : Severity.ADVICE;

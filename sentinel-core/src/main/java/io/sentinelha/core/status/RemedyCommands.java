@@ -29,7 +29,12 @@ public record RemedyCommands(String name, Credentials nodeLogin, Observations ob
   }
 
   private ShellCommand start(String subcommand) {
-    return ShellCommand.of("sentinel").with(subcommand.split(" ", -1)).with(name);
+    return ShellCommand.of("sentinel").with(subcommand.split(" ", -1)).with(nameArgument(name));
+  }
+
+  /** A master's name as an argument. Some names alone would be taken for an option or a file. */
+  public static String nameArgument(String name) {
+    return name.startsWith("-") || name.startsWith("@") ? "--master=" + name : name;
   }
 
   /** Makes all supervisors forget a replica or a supervisor. */

@@ -176,7 +176,7 @@ final class FaultFindings {
   private Remedy explain(String text) {
     return facts.observed().isRedisSentinel()
         ? Remedy.of(text + "the sentinels' logs")
-        : Remedy.of(text).then(facts.commands().sentinel("explain --master"));
+        : Remedy.of(text).then(facts.commands().sentinel("explain"));
   }
 
   private Optional<Finding> noAgreement() {
@@ -222,7 +222,7 @@ final class FaultFindings {
             ? "make that supervisor a member with 'sentinel cluster join', or stop it"
             : "if it belongs to another group, stop what copies the channel "
                 + HelloMessage.CHANNEL
-                + " between the groups; if that server is this group's master, send 'REPLICAOF "
+                + " between the groups, and wait 5 min for this warning to end; if that server is this group's master, send 'REPLICAOF "
                 + hello.master().host()
                 + " "
                 + hello.master().port()

@@ -74,7 +74,8 @@ public final class HealthChecks {
     } else if (view.tilts() > 0) {
       found.add(
           FindingCode.TILTED.advice(
-              "has stalled for seconds since it started (tilts: " + view.tilts() + ")", moreTime));
+              "has stalled for seconds since it started (tilts: " + view.tilts() + ")",
+              moreTime + "; a restart then clears the count"));
     }
     return found;
   }

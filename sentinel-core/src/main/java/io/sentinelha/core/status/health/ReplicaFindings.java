@@ -46,7 +46,7 @@ final class ReplicaFindings {
           Optional.of(replica)
               .filter(facts.confirmations()::lacksAllData)
               .map(ReplicaFindings::empty);
-    } else if (isStable && !RoleChecks.follows(master, replica)) {
+    } else if (isStable && !RoleChecks.follows(master, replica) && !hasGivenUp(master, replica)) {
       long since = replica.linkDownMillis() > 0 ? replica.infoAt() - replica.linkDownMillis() : -1;
       found = Optional.of(unlinked(facts, replica).from(since));
     } else if (replica.isIncomplete()) {
@@ -68,6 +68,13 @@ final class ReplicaFindings {
                     .filter(any -> isStable)
                     .map(why -> stalled(replica, why)))
         .map(f -> f.about(replica.address()));
+  }
+
+  /** A bundled replica ends its link at a command that it lacks, so the link is not the cause. */
+  private static boolean hasGivenUp(PrimaryView master, NodeView replica) {
+    return replica.isIncomplete()
+        && replica.follows().equals(Optional.of(master.address()))
+        && LoadingProgress.of(replica).isEmpty();
   }
 
   /** The engine marks every node as down again after a change of master, but keeps its link. */

@@ -173,7 +173,8 @@ record StandbyFindings(MasterFacts facts, PrimaryView master, StandbyView standb
                     "no site takes writes: the source is stopped, and this group is still a standby",
                     Remedy.of("unless a switchover is running now, finish it: ")
                         .then(role("switchover"))
-                        .then(". To let the source write again, add --abort")));
+                        .then(
+                            ". Add --source-profile FILE if the source needs a login or TLS. To let the source write again, add --abort")));
   }
 
   private Optional<Finding> lossless() {

@@ -212,7 +212,10 @@ record WriteFindings(
             ? FindingCode.SAVE_FAILED.critical(text + "append-only file", repair)
             : FindingCode.SAVE_FAILED.critical(
                 text + "snapshot",
-                Remedy.of(repair + ". To accept writes that a restart would lose")
+                // The server itself tries again only when its next snapshot is due.
+                Remedy.of(repair + ". Then run: ")
+                    .then(facts.commands().redis(at, "BGSAVE"))
+                    .then(". To accept writes that a restart would lose")
                     .withLastResort(
                         facts
                             .commands()

@@ -192,13 +192,11 @@ public final class PromotionChecks {
     if (node.usesTls.isPresent()
         && candidate.usesTls.isPresent()
         && !node.usesTls.equals(candidate.usesTls)) {
+      // The supervisors' own setting decides, or the remedies of a pair would undo each other.
+      boolean wanted = commands.observed().nodesUseTls();
+      NodeConfig odd = node.usesTls.get() == wanted ? candidate : node;
       ShellCommand change =
-          commands.redis(
-              node.address,
-              "CONFIG",
-              "SET",
-              "tls-replication",
-              candidate.usesTls.get() ? "yes" : "no");
+          commands.redis(odd.address, "CONFIG", "SET", "tls-replication", wanted ? "yes" : "no");
       cannotConnect(
           FindingCode.REPLICATION_TLS, node, candidate, "tls-replication differs", change);
     }
