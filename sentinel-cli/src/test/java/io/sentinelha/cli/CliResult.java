@@ -5,9 +5,9 @@ import java.io.StringWriter;
 import java.util.List;
 
 /** The exit status and output of a command line that was run in this JVM. */
-record CliResult(int status, String out, String err) {
+public record CliResult(int status, String out, String err) {
 
-  static CliResult of(String... args) {
+  public static CliResult of(String... args) {
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
     int status = Main.run(List.of(args), new PrintWriter(out), new PrintWriter(err));
