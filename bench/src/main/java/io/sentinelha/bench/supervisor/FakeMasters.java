@@ -75,6 +75,10 @@ public final class FakeMasters implements AutoCloseable {
     registry
         .line("info|-1||0 0 0||||server|1.0.0||Describes the server")
         .line("publish|3|pubsub|0 0 0||||pubsub|2.0.0||Sends a message")
+        .line("config|-2||0 0 0||||server|2.0.0||Lists no settings")
+        .line("acl|-2||0 0 0||||server|6.0.0||Lists no users")
+        .on("config", call -> call.reply().array(0))
+        .on("acl", call -> call.reply().array(0))
         .on("ping", this::ping)
         .on("info", call -> info(port.get(), call.reply()))
         .on("publish", this::publish);
