@@ -19,6 +19,7 @@ import io.sentinelha.bench.supervisor.RestoreBench;
 import io.sentinelha.bench.supervisor.ScaleBench;
 import io.sentinelha.bench.supervisor.SwitchoverBench;
 import io.sentinelha.bench.support.RunDirectories;
+import io.sentinelha.bench.tls.SubscribersBench;
 import io.sentinelha.bench.tls.TlsBench;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -50,6 +51,7 @@ import picocli.CommandLine.Command;
       RecoveryBench.class,
       ProxyBench.class,
       TlsBench.class,
+      SubscribersBench.class,
       CommandLine.HelpCommand.class
     })
 final class Main {

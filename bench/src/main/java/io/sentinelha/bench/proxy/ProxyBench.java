@@ -139,7 +139,7 @@ public final class ProxyBench implements Callable<Integer> {
       throws IOException {
     return List.of(
         new Route(name, startProxy(group, program, 0), false),
-        new Route("  --wait-replicas 1", startProxy(group, program, 1), false));
+        new Route(ThroughputComparison.WAITING, startProxy(group, program, 1), false));
   }
 
   private void moveIdleClients(ProcessGroup group) throws IOException {

@@ -14,6 +14,9 @@ import java.util.List;
 /** Measures SET on several routes to one master, in alternating rounds of about so many seconds. */
 record ThroughputComparison(LoadGenerator load, int rounds, double seconds) {
 
+  /** The name of a route that differs from the one before it only in this option. */
+  static final String WAITING = "  --wait-replicas 1";
+
   /** A way to the master, by the process that clients connect to. */
   record Route(String name, ServerProcess entry, boolean isRival) {}
 
@@ -63,6 +66,14 @@ record ThroughputComparison(LoadGenerator load, int rounds, double seconds) {
           rate.median() / rival,
           series.median(Round::p99),
           series.median(Round::cpuMicros));
+    }
+    for (int i = 1; i < routes.size(); i++) {
+      if (routes.get(i).name.equals(WAITING)) {
+        printf(
+            "%s: with wait-replicas 1, %.2f of its rate without%n",
+            routes.get(i - 1).name,
+            all.get(i).median(Round::rate) / all.get(i - 1).median(Round::rate));
+      }
     }
     printf("%n");
   }

@@ -1,11 +1,17 @@
 package io.sentinelha.bench.tls;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.CertificateFactory;
 import java.util.ArrayList;
 import java.util.List;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
 
 /**
  * A CA and one certificate with P-256 keys, and the settings that use them.
@@ -69,6 +75,23 @@ record Certificates(Path directory, boolean mutual) {
     tls-ca-cert-file "%s"
     """
         .formatted(port, mutual ? "yes" : "no", certificate(), key(), authority());
+  }
+
+  /** For clients in this process, which present no certificate. */
+  SSLContext clientContext() throws IOException {
+    try (InputStream in = Files.newInputStream(authority())) {
+      KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
+      store.load(null, null);
+      store.setCertificateEntry(
+          "ca", CertificateFactory.getInstance("X.509").generateCertificate(in));
+      TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
+      trust.init(store);
+      SSLContext context = SSLContext.getInstance("TLSv1.2"); // It resumes without a key exchange.
+      context.init(null, trust.getTrustManagers(), null);
+      return context;
+    } catch (GeneralSecurityException e) {
+      throw new IOException("cannot trust " + authority(), e);
+    }
   }
 
   /** The options of redis-cli and redis-benchmark. */
