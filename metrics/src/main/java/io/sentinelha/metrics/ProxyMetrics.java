@@ -108,6 +108,11 @@ final class ProxyMetrics implements EndpointRoutes {
       counter("requests", "Requests answered by a server", tags, ProxyStatus::requests);
       counter("switches", "Changes of the master", tags, ProxyStatus::switches);
       counter("hold.seconds", "Time spent holding requests", tags, s -> s.heldMillis() / 1000.0);
+      counter(
+          "abandoned.moves",
+          "Clients that a planned switch could not move, and disconnected",
+          tags,
+          ProxyStatus::abandonedMoves);
       for (Incident incident : Incident.values()) {
         counter(
             "errors",

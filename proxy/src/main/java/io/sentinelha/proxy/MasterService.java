@@ -41,14 +41,20 @@ final class MasterService {
 
   /** The routes of both ports, numbered so that an I/O thread can say which ones it has applied. */
   record Routes(
-      long number, long epoch, SessionRoute master, SessionRoute replicas, Set<Backend> readOnly) {
+      long number,
+      long epoch,
+      SessionRoute master,
+      SessionRoute replicas,
+      Set<Backend> readOnly,
+      boolean holdsOnlyPublishers) {
     static final Routes NONE =
-        new Routes(0, -1, SessionRoute.NOWHERE, SessionRoute.NOWHERE, Set.of());
+        new Routes(0, -1, SessionRoute.NOWHERE, SessionRoute.NOWHERE, Set.of(), false);
   }
 
   final MasterSection section;
   final SessionLimits limits;
   final ScriptRegistry scripts;
+  final SubscriberProgress subscribers;
   final ConnectFailures connectFailures;
 
   /** Empty without a source. */
@@ -81,6 +87,7 @@ final class MasterService {
   MasterService(ProxyResources resources, MasterSection section) {
     this.resources = resources;
     this.section = section;
+    this.subscribers = new SubscriberProgress(resources, this);
     this.supervisors = new KnownSupervisors(section.supervisors());
     ProxyConfig config = resources.config;
     this.connectFailures = new ConnectFailures(section.name, resources::nowMillis);
@@ -136,6 +143,7 @@ final class MasterService {
     long now = resources.nowMillis();
     List.copyOf(watchers.values()).forEach(watcher -> watcher.tick(now));
     List.copyOf(probes.values()).forEach(probe -> probe.tick(now));
+    subscribers.tick();
     link.ifPresent(open -> open.tick(now, isStandby(), router.roleEpoch()));
     update(unused -> link.flatMap(StandbyLink::sourceMaster).ifPresent(router::onSourceMaster));
   }
@@ -184,9 +192,14 @@ final class MasterService {
     probes.values().forEach(probe -> probe.readOnlyReplica().ifPresent(readOnly::add));
     SessionRoute toMaster = router.masterRoute();
     SessionRoute toReplicas = router.replicaRoute();
-    if (!new Routes(routes.number, router.epoch(), toMaster, toReplicas, readOnly).equals(routes)) {
-      publish(new Routes(routes.number + 1, router.epoch(), toMaster, toReplicas, readOnly), now);
+    boolean isNarrow = router.holdsOnlyPublishers();
+    if (!new Routes(routes.number, router.epoch(), toMaster, toReplicas, readOnly, isNarrow)
+        .equals(routes)) {
+      publish(
+          new Routes(routes.number + 1, router.epoch(), toMaster, toReplicas, readOnly, isNarrow),
+          now);
     }
+    subscribers.follow(router.target());
     updateProbes(now); // Sessions learn of a new route before a closed probe answers them.
     watchers.values().forEach(SupervisorWatcher::reportProgress);
   }
@@ -219,7 +232,13 @@ final class MasterService {
       heldInEpoch = routes.epoch;
     } else if (routes.master.held() && !next.master.held()) {
       heldMillis += now - heldSince;
-      log.info("Held the clients of {} for {} ms", section.name, now - heldSince);
+      String who = routes.holdsOnlyPublishers ? "publishers" : "clients";
+      log.info("Held the {} of {} for {} ms", who, section.name, now - heldSince);
+    } else if (next.holdsOnlyPublishers && !routes.holdsOnlyPublishers) {
+      log.info(
+          "Held the clients of {} for {} ms; publishers wait for the subscribers",
+          section.name,
+          now - heldSince);
     }
     routes = next;
     busyGroups = groups.size();
@@ -241,12 +260,20 @@ final class MasterService {
 
   /** The supervisor's hold if the proxy is ready for its next step; otherwise 0. */
   long quietUnder(HostPort supervisor) {
+    return isQuiet() && subscribers.haveMoved() ? router.holdOf(supervisor) : 0;
+  }
+
+  /** The current epoch if all but the queued clients are ready in it; otherwise 0. */
+  long quietEpoch() {
+    return isQuiet() ? Math.max(0, routes.epoch) : 0;
+  }
+
+  private boolean isQuiet() {
     // A proxy that cannot reach the former master must not prevent the switch away from it.
     boolean isInPlace =
         routes.epoch == heldInEpoch
             || (!routes.master.open().isEmpty() && !router.isRoleChanging());
-    boolean quiet = routes.master.held() && busyGroups == 0 && isInPlace;
-    return quiet ? router.holdOf(supervisor) : 0;
+    return routes.master.held() && busyGroups == 0 && isInPlace;
   }
 
   /** The arguments of SENTINEL PROXY REPORT after the master's name. */
@@ -332,7 +359,8 @@ final class MasterService {
         Map.copyOf(incidents),
         connectFailures.counts(),
         isStandby() && !refusesClients,
-        refusesClients);
+        refusesClients,
+        subscribers.abandoned());
   }
 
   void close() {

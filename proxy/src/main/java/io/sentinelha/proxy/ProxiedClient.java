@@ -5,6 +5,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.sentinelha.proxy.MoveQueue.Place;
 import io.sentinelha.proxy.net.Channels;
 import io.sentinelha.proxy.routing.Backend;
 import io.sentinelha.proxy.routing.SessionRoute;
@@ -13,6 +14,7 @@ import io.sentinelha.proxy.session.ProxySession;
 import io.sentinelha.proxy.session.SessionEffects;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.Objects;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,11 +34,17 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements Sessio
   final ProxySession session;
   final Upstream upstream;
   final ClientOutput output;
+  Place place = Place.OUTSIDE;
+
+  /** Whether the {@link MoveQueue} keeps the publishers waiting for this client. */
+  boolean holdsPublishers;
+
   private final Channel client;
   private final BufferBudget budget;
   private long timedSince = UNTIMED;
   private int idleSeconds;
   private boolean wantsTurn;
+  private boolean countsAsSubscriber;
   private boolean ticking;
   private boolean flushPending;
 
@@ -61,6 +69,7 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements Sessio
   public void handlerRemoved(ChannelHandlerContext ctx) {
     session.close();
     output.release();
+    countAsSubscriber();
     group.service.clients.decrementAndGet();
     group.remove(this);
   }
@@ -73,6 +82,9 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements Sessio
     }
     if (timedSince == UNTIMED && session.expectsNothing() && group.samplesLatency()) {
       timedSince = System.nanoTime();
+    }
+    if (place == Place.QUEUED) {
+      move();
     }
     session.onClientData((ByteBuf) message);
     settle();
@@ -109,9 +121,12 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements Sessio
 
   /** Brings the session in line with the current route of its port. */
   void follow() {
+    if (place == Place.QUEUED) {
+      return;
+    }
     SessionRoute route = group.route(replicaPort);
     output.onProgress();
-    if (route.held()) {
+    if (group.holdsAll(replicaPort)) {
       session.hold();
     }
     upstream.follow(route);
@@ -121,8 +136,55 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements Sessio
     settle();
   }
 
+  /** Whether it has yet to leave the former master, and need not do so before writes resume. */
+  boolean canMoveLater(Backend former) {
+    ServerConnection server = upstream.connection();
+    return place == Place.OUTSIDE
+        && !replicaPort
+        && (server == null ? upstream.isWanted() : Objects.equals(server.backend, former))
+        && session.canMoveLater();
+  }
+
+  void awaitTurn() {
+    place = Place.QUEUED;
+    ServerConnection server = upstream.connection();
+    if (server != null) {
+      server.suspend();
+    }
+  }
+
+  void readLastMessages() {
+    ServerConnection server = upstream.connection();
+    if (server != null) {
+      server.resume();
+    }
+  }
+
+  /** Its wait in the {@link MoveQueue} is over. */
+  void move() {
+    place = Place.MOVING;
+    readLastMessages();
+    ServerConnection server = upstream.connection();
+    if (server != null && server.hasHungUp()) {
+      session.onServerClosed();
+    }
+    session.leave();
+    follow();
+  }
+
+  private void countAsSubscriber() {
+    if (countsAsSubscriber != (session.isSubscribed() && !upstream.hasEnded())) {
+      countsAsSubscriber = !countsAsSubscriber;
+      group.service.subscribers.onSubscribed(countsAsSubscriber);
+    }
+  }
+
+  /** The {@link MoveQueue} answers for its own clients. */
   boolean isQuiet() {
-    return !group.route(replicaPort).held() || session.isQuiet() || output.isStuck(nowMillis());
+    return place != Place.OUTSIDE
+        || !session.isHeld()
+        || session.isQuiet()
+        || output.isStuck(nowMillis());
   }
 
   void tick() {
@@ -187,7 +249,16 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements Sessio
     if (output.updateWritable()) {
       session.onClientWritable(output.isWritable());
     }
-    upstream.openIfWanted(this);
+    if (place != Place.QUEUED) {
+      if (group.holdsOnlyPublishers(replicaPort)) {
+        session.holdOnlyPublishing();
+      }
+      upstream.openIfWanted(this);
+    }
+    if (place == Place.MOVING && !session.isMoving()) {
+      group.moves.remove(this);
+    }
+    countAsSubscriber();
     if (timedSince != UNTIMED && session.waitsByDesign()) {
       timedSince = UNTIMED;
     }
@@ -218,7 +289,8 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements Sessio
     SessionRoute route = group.route(replicaPort);
     ServerConnection server = upstream.connection();
     boolean isServed = group.hasServer(replicaPort) || (server != null && server.isOpen());
-    return (route.overdue() || (isServed && !route.held())) && session.needsClientData();
+    return (route.overdue() || (isServed && !group.holdsAll(replicaPort)))
+        && session.needsClientData();
   }
 
   private boolean takeTurn(boolean wanted) {
@@ -330,5 +402,8 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements Sessio
   @Override
   public void count(Incident incident) {
     group.service.count(incident);
+    if (incident == Incident.SESSION_LOST && session.isHeld()) {
+      group.service.subscribers.onAbandoned();
+    }
   }
 }

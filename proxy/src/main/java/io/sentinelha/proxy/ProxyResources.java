@@ -36,6 +36,7 @@ final class ProxyResources implements Transport, AutoCloseable {
   final BufferBudget budget;
   final RecvByteBufAllocator readSizes;
   final AtomicInteger clients = new AtomicInteger();
+  final AtomicInteger spares = new AtomicInteger();
 
   /** {@code maxclients}, or less if there are too few file descriptors. */
   volatile long maxClients;
@@ -54,6 +55,11 @@ final class ProxyResources implements Transport, AutoCloseable {
     this.control = controlGroup.next();
     this.budget = new BufferBudget(config.maxMemoryClients.value());
     this.readSizes = new ReadSizes(budget);
+  }
+
+  /** How many more spare connections fit into the two connections per client of maxclients. */
+  long spareRoom() {
+    return 2 * (maxClients - clients.get()) - spares.get();
   }
 
   void applyLimits() {

@@ -17,6 +17,8 @@ import java.util.Optional;
  * @param heldMillis the total duration of all holds
  * @param forwarding whether a standby's clients go to its source
  * @param refusing whether a standby's clients get MASTERDOWN
+ * @param abandonedMoves how many clients were disconnected because a planned switch could not move
+ *     them
  */
 public record ProxyStatus(
     String name,
@@ -33,4 +35,5 @@ public record ProxyStatus(
     Map<Incident, Long> incidents,
     Map<ConnectFailure, Long> connectFailures,
     boolean forwarding,
-    boolean refusing) {}
+    boolean refusing,
+    long abandonedMoves) {}

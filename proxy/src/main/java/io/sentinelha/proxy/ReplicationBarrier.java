@@ -34,12 +34,15 @@ final class ReplicationBarrier implements AdminConnection.Listener {
   private final Backend backend;
   private final AdminConnection connection;
   private final Runnable changed;
+  private final EventLoop loop;
+  private final Runnable roundTask = this::startRound;
   private final RepeatedWarning refused;
   private final LongSupplier clock;
   private final ConfirmationRounds rounds = new ConfirmationRounds();
   private List<String> login = List.of();
   private boolean isLoginRefused;
   private boolean wasOpen;
+  private boolean roundScheduled;
   private boolean closed;
   private long keepaliveAt;
   private long handshakeMillis;
@@ -63,6 +66,7 @@ final class ReplicationBarrier implements AdminConnection.Listener {
     this.clock = resources::nowMillis;
     this.refused = refused;
     this.changed = changed;
+    this.loop = loop;
     this.connection = new AdminConnection(resources, loop, this);
   }
 
@@ -107,16 +111,28 @@ final class ReplicationBarrier implements AdminConnection.Listener {
   }
 
   /**
-   * Joins the next round, which {@link #flush} starts. A blocking pop waits as long as for a silent
-   * server, because its failure discards a job, and its client expects to wait.
+   * Joins the next round. A blocking pop waits as long as for a silent server, because its failure
+   * discards a job, and its client expects to wait.
    */
   void confirm(boolean isBlocking, Consumer<Boolean> then) {
     long millis =
         Math.max(section.waitTimeout.value(), isBlocking ? section.serverTimeout.value() : 0);
     rounds.add(clock.getAsLong() + millis, then);
+    if (!rounds.isRunning()) {
+      scheduleRound();
+    }
   }
 
-  void flush() {
+  /** It starts once all ready sockets have been read, or their writes would wait for two rounds. */
+  private void scheduleRound() {
+    if (!roundScheduled && !loop.isShutdown()) {
+      roundScheduled = true;
+      loop.execute(roundTask);
+    }
+  }
+
+  private void startRound() {
+    roundScheduled = false;
     OptionalLong millis = rounds.start(clock.getAsLong(), section.waitTimeout.value());
     if (millis.isEmpty()) {
       return;
@@ -159,13 +175,13 @@ final class ReplicationBarrier implements AdminConnection.Listener {
   }
 
   private void finish(Outcome outcome) {
+    scheduleRound(); // Ahead of the replies to the clients, so that the replicas work meanwhile.
     boolean hasFailed = rounds.finish(clock.getAsLong(), outcome);
     if (outcome == Outcome.CONFIRMED) {
       problems.end(this, Kind.UNCONFIRMED);
     } else if (hasFailed && outcome == Outcome.TIMED_OUT && !closed) {
       problems.begin(this, Kind.UNCONFIRMED, "too few replicas answer within wait-timeout");
     }
-    flush();
   }
 
   void tick(long now) {
@@ -180,7 +196,6 @@ final class ReplicationBarrier implements AdminConnection.Listener {
       connection.call(List.of("PING"), reply -> {});
       if (problems.has(this, Kind.CONFIRMATION_REFUSED) || problems.has(this, Kind.UNCONFIRMED)) {
         confirm(false, confirmed -> {}); // The report must end even if no client writes again.
-        flush();
       }
     }
   }

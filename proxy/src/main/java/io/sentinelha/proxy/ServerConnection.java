@@ -8,6 +8,7 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.sentinelha.proxy.net.Channels;
 import io.sentinelha.proxy.routing.Backend;
 import io.sentinelha.proxy.routing.SessionRoute;
@@ -45,6 +46,9 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Ups
   private @Nullable Throwable failure;
   private Stage stage = Stage.CONNECTING;
   private boolean unflushed;
+  private @Nullable ChannelFuture suspension;
+  private boolean prepared;
+  private boolean hungUp;
   private boolean writable = true;
 
   ServerConnection(
@@ -83,6 +87,53 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Ups
   }
 
   /**
+   * Continues on a connection that is older than the barrier's. Both still lead to one process,
+   * because this one answers a PING after the barrier has opened.
+   */
+  void adopt(SpareConnection spare) {
+    prepared = true;
+    channel = spare.channel();
+    spare.handTo(this);
+  }
+
+  /**
+   * Takes the connection off its event loop. A demoted master closes thousands of connections at
+   * once, and epoll reports each close even if reading is turned off.
+   */
+  void suspend() {
+    if (channel != null && stage == Stage.OPEN && channel.isActive()) {
+      suspension = channel.deregister();
+    }
+  }
+
+  /**
+   * Reads the last messages. The server's close then leaves the costly close of this end for later.
+   */
+  void resume() {
+    ChannelFuture ended = suspension;
+    suspension = null;
+    if (ended != null) {
+      ended.channel().config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
+      ended.addListener(done -> group.loop.register(ended.channel()));
+    }
+  }
+
+  /** Whether the server has closed the connection, and the session has not been told. */
+  boolean hasHungUp() {
+    return hungUp;
+  }
+
+  @Override
+  public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
+    if (event instanceof ChannelInputShutdownEvent) {
+      hungUp = true;
+      if (client.place != MoveQueue.Place.QUEUED) {
+        ctx.close();
+      }
+    }
+  }
+
+  /**
    * The side that closes first keeps its port in TIME_WAIT for a minute, so Linux's 28,232 local
    * ports would allow only 470 connections a second. A reset frees the port at once, but drops what
    * is still on its way.
@@ -97,6 +148,16 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Ups
     if (replicaPort) {
       group.balancer.onClosed(backend);
     }
+    ChannelFuture suspended = suspension;
+    if (suspended != null) { // Only a registered channel frees its handlers when it closes.
+      resume();
+      suspended.addListener(done -> suspended.channel().close());
+      return;
+    }
+    if (channel != null && hungUp && group.spares.has(client)) {
+      group.moves.closeLater(channel); // Its successor needs no further file descriptor.
+      return;
+    }
     // Without a free file descriptor, the channel was never created.
     if (channel != null && channel.isRegistered()) {
       if (flushFirst) {
@@ -109,7 +170,7 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Ups
 
   void follow(SessionRoute route) {
     Use use = route.backends().get(backend);
-    boolean lacksBarrier = barrier != null && barrier.isClosed() && !route.held();
+    boolean lacksBarrier = barrier != null && barrier.isClosed() && !group.holdsAll(replicaPort);
     if (stage == Stage.CONNECTING) {
       boolean isEarly = use == Use.SUBSCRIBERS_ONLY && session.isSubscribed();
       if ((use != (scanOnly ? Use.SPARE : Use.OPEN) && !isEarly) || lacksBarrier) {
@@ -164,6 +225,9 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Ups
     }
     if (backend.isSource()) {
       traits.add(Trait.SOURCE);
+    }
+    if (prepared) {
+      traits.add(Trait.PREPARED);
     }
     if (scanOnly) {
       traits.add(Trait.SCAN_ONLY);
@@ -232,7 +296,6 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Ups
   void confirmWrites(boolean isBlocking) {
     if (barrier != null) {
       barrier.confirm(isBlocking, confirmed -> deliver(() -> session.onConfirmed(confirmed)));
-      client.flushLater();
     }
   }
 
@@ -244,9 +307,6 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Ups
     if (channel != null && stage == Stage.OPEN && isCurrent() && writable != channel.isWritable()) {
       writable = !writable;
       session.onServerWritable(writable);
-    }
-    if (barrier != null) {
-      barrier.flush();
     }
   }
 

@@ -6,6 +6,8 @@ import io.netty.channel.EventLoop;
 import io.sentinelha.proxy.MasterService.Routes;
 import io.sentinelha.proxy.routing.Backend;
 import io.sentinelha.proxy.routing.SessionRoute;
+import io.sentinelha.proxy.routing.SessionRoute.Use;
+import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -26,10 +28,18 @@ final class SessionGroup {
   private static final long BUSY_TICK_MILLIS = 5;
   private static final int LATENCY_SAMPLING = 16;
 
+  /** How long queued clients let those with a request go first. */
+  private static final long HEAD_START_MILLIS = 100;
+
+  /** Less than the leader waits for a proxy that makes progress. */
+  private static final long LONGEST_MOVE_MILLIS = 25_000;
+
   final ProxyResources resources;
   final MasterService service;
   final EventLoop loop;
   final ReplicaBalancer balancer = new ReplicaBalancer();
+  final MoveQueue moves = new MoveQueue(this);
+  final SpareConnections spares = new SpareConnections(this);
   final ReadTurns<ProxiedClient> turns = new ReadTurns<>(ProxiedClient::flushLater);
 
   private final Set<ProxiedClient> clients = new LinkedHashSet<>();
@@ -55,6 +65,8 @@ final class SessionGroup {
   private boolean busyTickScheduled;
   private boolean quietDue;
   private boolean stopping;
+  private long heldSince;
+  private long appliedAt;
 
   /** Whether a connection to the master may lack a barrier. */
   private volatile boolean hasUngated;
@@ -79,6 +91,8 @@ final class SessionGroup {
     List.copyOf(clients).forEach(ProxiedClient::abort);
     List.copyOf(barriers.values()).forEach(ReplicationBarrier::close);
     barriers.clear();
+    spares.discardAll();
+    moves.close();
   }
 
   void add(ProxiedClient client) {
@@ -91,6 +105,10 @@ final class SessionGroup {
 
   void remove(ProxiedClient client) {
     clients.remove(client);
+    spares.discardFor(client);
+    if (client.place != MoveQueue.Place.OUTSIDE) {
+      moves.remove(client);
+    }
     ticking.remove(client);
     turns.withdraw(client, resources.nowMillis());
     onQuiet(client);
@@ -100,7 +118,41 @@ final class SessionGroup {
     return replicaPort ? routes.replicas() : routes.master();
   }
 
+  /** Whether every request on this port waits, and not only one that may publish. */
+  boolean holdsAll(boolean replicaPort) {
+    return route(replicaPort).held() && !routes.holdsOnlyPublishers();
+  }
+
+  boolean holdsOnlyPublishers(boolean replicaPort) {
+    return routes.holdsOnlyPublishers() && route(replicaPort).held();
+  }
+
+  void prepare(long epoch, InetSocketAddress target) {
+    spares.prepare(
+        epoch,
+        target,
+        clients.stream()
+            .filter(client -> !client.replicaPort && client.session.canPrepare())
+            .toList());
+  }
+
+  boolean mayMoveQueued() {
+    boolean hasMaster =
+        hasServer(false) || routes.master().backends().containsValue(Use.SUBSCRIBERS_ONLY);
+    return !holdsAll(false)
+        || (hasMaster && (!quietDue || resources.nowMillis() - appliedAt >= HEAD_START_MILLIS));
+  }
+
+  void reportProgress() {
+    toControl(() -> service.update(unused -> {}));
+  }
+
   void apply(Routes next) {
+    appliedAt = resources.nowMillis();
+    if (next.master().held() && !routes.master().held()) {
+      heldSince = appliedAt;
+      spares.stopOpening();
+    }
     routes = next;
     masters = next.master().open();
     replicas = next.replicas().open();
@@ -111,6 +163,12 @@ final class SessionGroup {
     }
     quietDue = false;
     busy.clear();
+    if (!next.master().held()) {
+      moves.giveUp(clients);
+    } else if (clients.size() > MoveQueue.FEW) {
+      next.master().with(Use.LEAVE).forEach(former -> moves.offer(clients, former));
+    }
+    moves.wake();
     followRoutes();
     if (next.master().held()) {
       clients.stream().filter(client -> !client.isQuiet()).forEach(busy::add);
@@ -174,7 +232,9 @@ final class SessionGroup {
   }
 
   void onQuiet(ProxiedClient client) {
-    busy.remove(client);
+    if (busy.remove(client) && client.session.isSubscribed()) {
+      service.subscribers.onStep();
+    }
     reportIfQuiet();
   }
 
@@ -188,6 +248,7 @@ final class SessionGroup {
       quietDue = false;
       long number = routes.number();
       toControl(() -> service.onQuiet(number));
+      moves.wake();
     }
   }
 
@@ -217,6 +278,14 @@ final class SessionGroup {
     barriers.values().removeIf(ReplicationBarrier::isClosed);
     barriers.values().forEach(barrier -> barrier.tick(now));
     turns.tick(now);
+    spares.tick(now);
+    moves.tick(now);
+    // The publishers must be released before their requests reach hold-timeout.
+    if (moves.hasSubscribers()
+        && now - heldSince
+            >= Math.min(LONGEST_MOVE_MILLIS, service.limits.holdMillis().getAsLong() * 9 / 10)) {
+      moves.giveUp(clients);
+    }
     List.copyOf(ticking).forEach(ProxiedClient::tick);
   }
 

@@ -41,7 +41,14 @@ final class SupervisorReplies {
                     RoleReport.parse(text(role))
                         .orElseThrow(() -> new IllegalArgumentException("the role is malformed")))
             .orElse(RoleReport.NONE),
-        find(reply, "marks").flatMap(marks -> Marks.parse(text(marks))).orElse(Marks.NONE));
+        find(reply, "marks").flatMap(marks -> Marks.parse(text(marks))).orElse(Marks.NONE),
+        find(reply, "hold-scope").filter(scope -> text(scope).equals("publishers")).isPresent(),
+        find(reply, "prepare")
+            .filter(target -> elements(target).size() >= 3)
+            .map(
+                target ->
+                    new SupervisorReport.Target(
+                        Long.parseLong(text(elements(target).get(2))), pair(target))));
   }
 
   /**

@@ -2,6 +2,7 @@ package io.sentinelha.proxy;
 
 import static io.sentinelha.resp.client.RespClient.text;
 
+import io.sentinelha.proxy.SubscriberProgress.Milestones;
 import io.sentinelha.proxy.link.StandbyLink;
 import io.sentinelha.proxy.net.AdminConnection;
 import io.sentinelha.proxy.routing.HostPort;
@@ -11,6 +12,7 @@ import io.sentinelha.resp.lines.ConfigTokens;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -29,8 +31,10 @@ final class SupervisorWatcher implements AdminConnection.Listener {
       List.of(
           "+switch-master",
           "+promoted-slave",
+          "+proxy-prepare",
           "+proxy-hold",
           "+proxy-move",
+          "+proxy-resume",
           "-proxy-hold",
           "+group-role");
 
@@ -49,6 +53,7 @@ final class SupervisorWatcher implements AdminConnection.Listener {
   private long peersDueAt;
   private long switchExpectedUntil;
   private long reportedHold;
+  private Optional<Milestones> reportedMilestones = Optional.empty();
 
   SupervisorWatcher(ProxyResources resources, MasterService service, HostPort address) {
     this.resources = resources;
@@ -131,10 +136,12 @@ final class SupervisorWatcher implements AdminConnection.Listener {
   /** Reports at once if the supervisor may be waiting for it. */
   void reportProgress() {
     long hold = service.quietUnder(address);
-    if (hold != reportedHold && hold != 0) {
+    Optional<Milestones> milestones = service.subscribers.milestones();
+    if ((hold != reportedHold && hold != 0) || !milestones.equals(reportedMilestones)) {
       ask();
     }
     reportedHold = hold;
+    reportedMilestones = milestones;
   }
 
   private void ask() {
@@ -147,7 +154,11 @@ final class SupervisorWatcher implements AdminConnection.Listener {
     }
     asking = true;
     if (registers) {
-      reportHealth();
+      reportAhead("HEALTH", service.health());
+      service
+          .subscribers
+          .milestones()
+          .ifPresent(reached -> reportAhead("PROGRESS", service.subscribers.report(reached)));
       List<String> report = new ArrayList<>(List.of("SENTINEL", "PROXY", "REPORT", name));
       report.addAll(service.reportFor(address, connection.localHost()));
       long askedAt = resources.nowMillis();
@@ -158,10 +169,10 @@ final class SupervisorWatcher implements AdminConnection.Listener {
   }
 
   /** It precedes the registration, which is thus never without it. Earlier releases refuse it. */
-  private void reportHealth() {
+  private void reportAhead(String subject, List<String> arguments) {
     List<String> report =
-        new ArrayList<>(List.of("SENTINEL", "PROXY", "HEALTH", name, resources.id));
-    report.addAll(service.health());
+        new ArrayList<>(List.of("SENTINEL", "PROXY", subject, name, resources.id));
+    report.addAll(arguments);
     if (connection != null) {
       connection.write(report, reply -> {});
     }
@@ -199,7 +210,7 @@ final class SupervisorWatcher implements AdminConnection.Listener {
     long now = resources.nowMillis();
     dueAt =
         now
-            + (report.holdId() == 0 && now >= switchExpectedUntil
+            + (report.holdId() == 0 && report.target().isEmpty() && now >= switchExpectedUntil
                 ? REPORT_MILLIS
                 : REPORT_IN_SWITCH_MILLIS);
     if (now >= peersDueAt) {

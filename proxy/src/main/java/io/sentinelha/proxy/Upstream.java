@@ -96,7 +96,12 @@ final class Upstream {
       connectAt = client.nowMillis() + RECONNECT_MILLIS;
       var connection = new ServerConnection(client, backend, route.toMaster(), scanOnly, barrier);
       state = connection;
-      connection.open();
+      SpareConnection spare = group.spares.take(client, backend);
+      if (spare == null) {
+        connection.open();
+      } else {
+        connection.adopt(spare);
+      }
     } else if (barrier.isClosed()) {
       session.onNoServer();
     }

@@ -48,6 +48,10 @@ final class ScriptedNode implements AutoCloseable {
     return "$" + text.length() + "\r\n" + text + "\r\n";
   }
 
+  long connections() {
+    return sockets.stream().filter(socket -> !socket.isClosed()).count();
+  }
+
   int port() {
     return listener.getLocalPort();
   }

@@ -46,13 +46,16 @@ final class ProxySwitchoverTest {
         ServerProcess proxy = launch(group, directory, port, metricsPort)) {
       RunningProxy.awaitRegistered(group, 2);
       switchUnderLoad(group, port, other.port());
+      assertThat(group.supervisors().get(0).output()).contains("+proxy-prepare");
       crash(group, port);
 
       try (var page =
           URI.create("http://127.0.0.1:" + metricsPort + "/metrics").toURL().openStream()) {
         assertThat(new String(page.readAllBytes(), StandardCharsets.UTF_8))
             .contains(
-                "sentinel_proxy_master_up{master=\"mymaster\"}", "reason=\"outcome_unknown\"");
+                "sentinel_proxy_master_up{master=\"mymaster\"}",
+                "reason=\"outcome_unknown\"",
+                "sentinel_proxy_abandoned_moves_total");
       }
       assertThat(proxy.terminate(60)).isZero();
     }

@@ -19,6 +19,9 @@ import java.util.concurrent.locks.LockSupport;
  * and its consumer expects exactly that sequence through the other.
  */
 final class ProxyWorkload implements AutoCloseable {
+  /** One proxy has a single subscriber, and the other so many that it moves them in turn. */
+  private static final int SUBSCRIBERS = 150;
+
   private static final int PIPELINE = 20;
 
   /** Leaves CPU for the group under test. */
@@ -74,12 +77,17 @@ final class ProxyWorkload implements AutoCloseable {
         });
 
     RespClient publisher = connect(onePort);
-    RespClient subscriber = connect(otherPort);
-    call(subscriber, "SUBSCRIBE", prefix + "news");
+    List<RespClient> subscribers = new ArrayList<>();
+    for (int i = 0; i < SUBSCRIBERS; i++) {
+      subscribers.add(connect(i == 0 ? onePort : otherPort));
+      call(subscribers.get(i), "SUBSCRIBE", prefix + "news");
+    }
     repeat(
         n -> {
           call(publisher, "PUBLISH", prefix + "news", Long.toString(n));
-          expect(elements(receive(subscriber)).get(2), n);
+          for (RespClient subscriber : subscribers) {
+            expect(elements(receive(subscriber)).get(2), n);
+          }
         });
   }
 

@@ -24,4 +24,12 @@ public final class Channels {
       channel.config().setAutoRead(wanted);
     }
   }
+
+  /** Without a free file descriptor, the channel was never created, and cannot be closed. */
+  @SuppressWarnings("FutureReturnValueIgnored") // Nothing waits for it.
+  public static void close(Channel channel) {
+    if (channel.isRegistered()) {
+      channel.close();
+    }
+  }
 }

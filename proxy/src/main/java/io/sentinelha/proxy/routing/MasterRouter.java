@@ -3,6 +3,7 @@ package io.sentinelha.proxy.routing;
 import io.sentinelha.proxy.routing.SessionRoute.Use;
 import io.sentinelha.quorum.standby.LinkPermit;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -40,7 +41,7 @@ public final class MasterRouter {
   public record Policy(
       long holdMillis, long serverTimeoutMillis, long maxLagMillis, String zone, int supervisors) {}
 
-  private record Hold(long id, long since, long until) {}
+  private record Hold(long id, long since, long until, boolean admitsWrites) {}
 
   private static final class Server {
     ServerReport report;
@@ -98,6 +99,9 @@ public final class MasterRouter {
     if (gap > STALL_MILLIS) {
       servers.values().forEach(server -> server.heardAt += gap);
     }
+    if (former != null && now < formerUntil && isHeld()) {
+      formerUntil = Math.max(formerUntil, time + STALL_MILLIS); // Subscribers leave it in turn.
+    }
     now = time;
     if (!masterRoute().open().isEmpty()) {
       availableAt = now;
@@ -128,8 +132,10 @@ public final class MasterRouter {
     Hold last = holds.remove(from);
     if (report.holdId() != 0) {
       long since = last != null && last.id == report.holdId() ? last.since : now;
-      long until = Math.min(now + report.holdMillis(), since + holdMillis());
-      holds.put(from, new Hold(report.holdId(), since, until));
+      // A publisher must fail rather than pass the subscribers that another proxy is moving.
+      long limit = report.admitsWrites() ? Long.MAX_VALUE : since + holdMillis();
+      long until = Math.min(now + report.holdMillis(), limit);
+      holds.put(from, new Hold(report.holdId(), since, until, report.admitsWrites()));
     }
   }
 
@@ -316,6 +322,21 @@ public final class MasterRouter {
 
   public boolean isHeld() {
     return holds.values().stream().anyMatch(hold -> now < hold.until);
+  }
+
+  /** Whether there is a hold, and it applies only to requests that may publish. */
+  public boolean holdsOnlyPublishers() {
+    return isHeld()
+        && !isRoleChanging()
+        && holds.values().stream().allMatch(hold -> now >= hold.until || hold.admitsWrites);
+  }
+
+  /** Where subscribers may connect ahead of a switchover. */
+  public Optional<SupervisorReport.Target> target() {
+    return reports.values().stream()
+        .flatMap(report -> report.target().stream())
+        .filter(target -> target.epoch() >= epoch)
+        .max(Comparator.comparingLong(SupervisorReport.Target::epoch));
   }
 
   private boolean isSilent(Server server) {

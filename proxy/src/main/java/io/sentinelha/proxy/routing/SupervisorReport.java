@@ -3,6 +3,7 @@ package io.sentinelha.proxy.routing;
 import io.sentinelha.quorum.standby.Marks;
 import io.sentinelha.quorum.standby.RoleReport;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * What one supervisor says about a master.
@@ -10,6 +11,7 @@ import java.util.Map;
  * @param holdId identifies the supervisor's request to hold all sessions; 0 if there is none
  * @param holdMillis how long the hold lasts unless another report renews it
  * @param replicas the zone of each replica, empty where it is unknown
+ * @param admitsWrites whether the hold applies only to requests that may publish
  */
 public record SupervisorReport(
     HostPort master,
@@ -18,7 +20,24 @@ public record SupervisorReport(
     long holdMillis,
     Map<HostPort, String> replicas,
     RoleReport role,
-    Marks marks) {
+    Marks marks,
+    boolean admitsWrites,
+    Optional<Target> target) {
+
+  /** The replica that the switchover of this epoch is expected to promote. */
+  public record Target(long epoch, HostPort address) {}
+
+  /** Outside a switchover with many subscribers. */
+  public SupervisorReport(
+      HostPort master,
+      long epoch,
+      long holdId,
+      long holdMillis,
+      Map<HostPort, String> replicas,
+      RoleReport role,
+      Marks marks) {
+    this(master, epoch, holdId, holdMillis, replicas, role, marks, false, Optional.empty());
+  }
 
   /** About a group that has never been a standby. */
   public SupervisorReport(
@@ -29,6 +48,14 @@ public record SupervisorReport(
   /** A lease counts from the request, or a proxy that was frozen would obey an ended hold. */
   public SupervisorReport agedBy(long millis) {
     return new SupervisorReport(
-        master, epoch, holdId, holdMillis - millis, replicas, role.agedBy(millis), marks);
+        master,
+        epoch,
+        holdId,
+        holdMillis - millis,
+        replicas,
+        role.agedBy(millis),
+        marks,
+        admitsWrites,
+        target);
   }
 }

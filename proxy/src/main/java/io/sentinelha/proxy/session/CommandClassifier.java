@@ -210,6 +210,22 @@ public final class CommandClassifier {
     };
   }
 
+  /**
+   * Whether a request may publish or count subscribers, judged by its first two arguments. Any
+   * unknown command may, and so may a module's, whose name has a dot by convention.
+   */
+  boolean concernsSubscribers(CommandKind kind, List<String> args) {
+    String name = keyword(args, 0);
+    return name.contains(".")
+        || switch (kind) {
+          case SIDE_EFFECT, EVAL, EVAL_RO, SCRIPT_CALL, COSTLY_READ, PASS_THROUGH -> true;
+          case WRITE ->
+              !byFullName.containsKey(name)
+                  && !byFullName.containsKey(name + "|" + keyword(args, 1));
+          default -> name.equals("pubsub");
+        };
+  }
+
   private static CommandKind ofClient(List<String> args) {
     return switch (keyword(args, 1)) {
       case "setname", "setinfo", "no-evict", "no-touch", "capa", "tracking", "caching" ->

@@ -30,6 +30,9 @@ final class LinkRecovery {
     }
     // The leader of a switchover may disconnect the clients of the master that it pauses.
     if (loss == LinkLoss.DISMISSED && (!session.held || session.state.isSubscribed())) {
+      if (session.held && link.hasInternals()) {
+        session.effects.count(Incident.SESSION_LOST);
+      }
       session.close();
       return;
     }

@@ -6,6 +6,7 @@ import io.netty.buffer.ByteBuf;
 import io.sentinelha.proxy.session.LinkState.Unlinked;
 import io.sentinelha.proxy.session.ServerLink.Phase;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -82,7 +83,9 @@ public final class ProxySession {
     recovery.beforeConnecting(server);
     if (!session.isEnded()) {
       ServerLink opened = new ServerLink(server, session.replies.end());
-      session.state.replay(opened.internals);
+      if (!server.has(ServerInfo.Trait.PREPARED)) {
+        session.state.replay(opened.internals);
+      }
       session.transaction.replay(session.requests, opened.internals);
       session.linkState = opened;
       dispatcher.advance();
@@ -200,10 +203,73 @@ public final class ProxySession {
 
   public void release() {
     if (session.held && subscriber.isLeftBehind()) {
-      session.abandon();
+      abandon();
     }
     session.held = false;
+    session.publishingHeld = false;
     dispatcher.advance();
+  }
+
+  /**
+   * Narrows a hold to the requests that may publish. A subscriber stays held until it has moved, so
+   * this must be repeated. So does an open transaction, which may have queued a PUBLISH.
+   */
+  public void holdOnlyPublishing() {
+    session.publishingHeld = true;
+    if (!session.held) {
+      return;
+    }
+    if (subscriber.isLeftBehind()) {
+      if (session.state.observesKeys()) {
+        abandon();
+      }
+    } else if (!session.transaction.isOpen() && (session.isIdle() || session.blocking != null)) {
+      session.held = false;
+      dispatcher.advance();
+    }
+  }
+
+  public boolean isHeld() {
+    return session.held;
+  }
+
+  /** Whether a held session would miss nothing if writes resumed before it has moved. */
+  public boolean canMoveLater() {
+    boolean isAtRest =
+        session.linkState instanceof ServerLink link
+            ? (link.phase == Phase.SERVING || link.phase == Phase.CLOSED) && !link.hasInternals()
+            : !session.isEnded();
+    return session.held
+        && isAtRest
+        && (session.isIdle() || session.isBlockedRead())
+        && (session.blocking != null || session.requests.unsentBytes() == 0)
+        && session.state.isMovable()
+        && !session.state.isTracking()
+        && !session.state.observesKeys();
+  }
+
+  /** Whether the session is leaving a server, or is not yet served by the next one. */
+  public boolean isMoving() {
+    return !session.isEnded() && session.linkState != Unlinked.IDLE && !session.isIn(Phase.SERVING);
+  }
+
+  /** Disconnects a client that could not be moved in time. */
+  public void abandon() {
+    if (!session.isEnded()) {
+      session.abandon();
+    }
+  }
+
+  /** Whether a {@link SpareSubscription} can stand in for the next connection. */
+  public boolean canPrepare() {
+    return !session.isEnded()
+        && session.state.isSubscribed()
+        && session.state.isMovable()
+        && !session.state.isTracking();
+  }
+
+  public SpareSubscription prepare(boolean showsCertificate, Consumer<byte[]> toServer) {
+    return new SpareSubscription(session, showsCertificate, toServer);
   }
 
   /** Gives up the server connection once its outstanding replies and messages have arrived. */

@@ -121,6 +121,9 @@ final class ReplyMatcher {
     if (error.startsWith("LOADING") || error.startsWith("BUSY") || server.isLeaving()) {
       server.phase = Phase.FINISHED;
     } else if (error.startsWith("ERR max number of clients")) {
+      if (session.held) {
+        session.effects.count(Incident.SESSION_LOST);
+      }
       session.closeWith(ProxyReplies.error(error));
     } else {
       session.effects.count(Incident.SESSION_LOST);

@@ -186,6 +186,11 @@ final class ReplyRelay {
     }
   }
 
+  /** The bytes behind the last reply that was passed. */
+  byte[] rest() {
+    return window.copy(passed, window.end());
+  }
+
   /** Drops what remains of a server connection's replies. */
   void reset() {
     write();

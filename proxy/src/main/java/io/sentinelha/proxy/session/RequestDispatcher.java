@@ -130,9 +130,10 @@ final class RequestDispatcher {
     if (kind.isLocal()) {
       return session.isIdle() && responder.handleLocally(kind);
     }
-    if (server == null || session.held) {
+    boolean awaitsSubscribers = session.publishingHeld && requests.nextConcernsSubscribers();
+    if (server == null || session.held || awaitsSubscribers) {
       session.waitingSince = Math.min(session.waitingSince, session.effects.nowMillis());
-      session.delayed |= session.isSuspended();
+      session.delayed |= session.isSuspended() || awaitsSubscribers;
       connect();
       return false;
     }
@@ -161,6 +162,7 @@ final class RequestDispatcher {
   private void sendOrdinaryRequests() {
     CommandKind kind = requests.next();
     while ((kind == CommandKind.READ || kind == CommandKind.WRITE)
+        && !session.publishingHeld
         && requests.sent() < stopAt
         && hasRoom()) {
       requests.send(kind);

@@ -140,6 +140,14 @@ final class RequestLog {
     return CommandClassifier.keyword(scanner.arguments(sent, nextEnd, 1), 0);
   }
 
+  boolean nextConcernsSubscribers() {
+    // A subcommand is short, but a large request's second argument may be a large key.
+    int count = nextEnd - sent > MAX_PARSED_BYTES ? 1 : 2;
+    return commands
+        .get()
+        .concernsSubscribers(scanner.kind(), scanner.arguments(sent, nextEnd, count));
+  }
+
   List<String> nextArguments() {
     return scanner.arguments(sent, nextEnd, Integer.MAX_VALUE);
   }

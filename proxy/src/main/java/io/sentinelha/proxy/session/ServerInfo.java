@@ -13,6 +13,8 @@ public record ServerInfo(String id, Set<Trait> traits) {
     CONFIRMS_WRITES,
     /** The proxy has shown its certificate, which the server may have taken for a login. */
     SAW_CERTIFICATE,
+    /** The connection has the session's state already: see {@link SpareSubscription}. */
+    PREPARED,
     /** A replica on which no script can write. */
     READ_ONLY,
     /** The master of a standby's source, whose scripts the standby lacks. */

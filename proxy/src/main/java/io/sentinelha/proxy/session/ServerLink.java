@@ -55,7 +55,7 @@ final class ServerLink implements LinkState {
     this.repliedAt = streamOffset;
     this.info = info;
     this.gate = info.has(ServerInfo.Trait.CONFIRMS_WRITES) ? new WriteGate() : null;
-    if (info.has(ServerInfo.Trait.SAW_CERTIFICATE)) {
+    if (info.has(ServerInfo.Trait.SAW_CERTIFICATE) && !info.has(ServerInfo.Trait.PREPARED)) {
       CertificateLogout.addTo(internals);
     }
   }

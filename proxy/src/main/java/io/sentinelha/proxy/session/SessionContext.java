@@ -22,6 +22,10 @@ final class SessionContext {
 
   LinkState linkState = Unlinked.IDLE;
   boolean held;
+
+  /** Whether requests that may publish wait, because subscribers are still moving. */
+  boolean publishingHeld;
+
   boolean inputEnded;
   boolean endedIdle;
 
@@ -81,7 +85,7 @@ final class SessionContext {
 
   /** Whether requests must wait for a switch or for a master. */
   boolean isSuspended() {
-    return held || linkState == Unlinked.AWAITING_SERVER;
+    return held || (publishingHeld && delayed) || linkState == Unlinked.AWAITING_SERVER;
   }
 
   boolean isIdle() {

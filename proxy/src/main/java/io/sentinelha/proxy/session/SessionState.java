@@ -35,6 +35,8 @@ final class SessionState {
   private final Map<String, Set<String>> subscriptions = new LinkedHashMap<>();
 
   private long subscriptionBytes;
+  private long changes;
+  private int keyObservers;
   private boolean tracking;
   private boolean redirected;
 
@@ -47,6 +49,30 @@ final class SessionState {
 
   boolean isSubscribed() {
     return !subscriptions.isEmpty();
+  }
+
+  /** Differs after any change to what {@link #replay} would send. */
+  long version() {
+    return changes;
+  }
+
+  /** Whether an ordinary write could send it a message, as a keyspace notification. */
+  boolean observesKeys() {
+    return keyObservers > 0;
+  }
+
+  private static boolean mayMatchKeyspace(String family, String name) {
+    boolean isPattern = family.equals("psubscribe");
+    return mayBeginWith(name, "__key", isPattern) || mayBeginWith(name, "__subkey", isPattern);
+  }
+
+  private static boolean mayBeginWith(String name, String prefix, boolean isPattern) {
+    for (int i = 0; i < Math.min(name.length(), prefix.length()); i++) {
+      if (name.charAt(i) != prefix.charAt(i)) {
+        return isPattern && "*?[\\".indexOf(name.charAt(i)) >= 0;
+      }
+    }
+    return name.length() >= prefix.length();
   }
 
   boolean isTracking() {
@@ -74,6 +100,7 @@ final class SessionState {
 
   /** Records a command that succeeded. */
   void apply(CommandKind kind, List<String> args) {
+    changes++;
     switch (kind) {
       case LOGIN -> login(args);
       case SETTING -> set(args);
@@ -141,6 +168,9 @@ final class SessionState {
     for (String name : args.size() > 1 ? args.subList(1, args.size()) : List.copyOf(names)) {
       if (adds ? names.add(name) : names.remove(name)) {
         subscriptionBytes += (adds ? 1L : -1L) * (name.length() + ENTRY_BYTES);
+        if (mayMatchKeyspace(family, name)) {
+          keyObservers += adds ? 1 : -1;
+        }
       }
     }
     if (names.isEmpty()) {
@@ -165,6 +195,7 @@ final class SessionState {
     settings.keySet().removeIf(key -> !key.startsWith("setinfo")); // RESET keeps these.
     subscriptions.clear();
     subscriptionBytes = 0;
+    keyObservers = 0;
     tracking = false;
     redirected = false;
   }

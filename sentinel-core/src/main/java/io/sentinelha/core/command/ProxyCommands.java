@@ -1,6 +1,8 @@
 package io.sentinelha.core.command;
 
 import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.ProxyPlan;
+import io.sentinelha.core.engine.ProxyProgress;
 import io.sentinelha.core.engine.ProxyState;
 import io.sentinelha.core.engine.StandbyDetails;
 import io.sentinelha.core.engine.SupervisorView;
@@ -49,6 +51,10 @@ record ProxyCommands(
     if (action.equals("report") && args.count() == 10) {
       engine.post(new Event.ProxyReported(master.name(), status(args)));
       writeInstructions(call.reply(), master);
+    } else if (action.equals("progress") && args.count() == 9) {
+      engine.post(
+          new Event.ProxyProgressed(master.name(), checked(args, 4, TOKEN), progress(args)));
+      call.reply().ok();
     } else if (action.equals("leave") && args.count() == 5) {
       engine.post(new Event.ProxyLeft(master.name(), checked(args, 4, TOKEN)));
       call.reply().ok();
@@ -77,6 +83,14 @@ record ProxyCommands(
         Long.parseLong(checked(args, 7, NUMBER)),
         Long.parseLong(checked(args, 8, NUMBER)),
         Long.parseLong(checked(args, 9, NUMBER)));
+  }
+
+  private static ProxyProgress progress(Args args) {
+    return new ProxyProgress(
+        Long.parseLong(checked(args, 5, NUMBER)) != 0,
+        Long.parseLong(checked(args, 6, NUMBER)),
+        Long.parseLong(checked(args, 7, NUMBER)),
+        Long.parseLong(checked(args, 8, NUMBER)));
   }
 
   private static Event link(PrimaryView master, Args args) {
@@ -110,7 +124,12 @@ record ProxyCommands(
   private void writeInstructions(ReplyBuffer reply, PrimaryView master) {
     boolean hasRole = !master.standby().record().equals(RoleRecord.NONE);
     boolean hasLink = master.settings().standbyLink().isPresent();
-    reply.map((hasRole ? 8 : 6) + (hasLink ? 1 : 0));
+    ProxyPlan plan = overview.proxyPlan(master.name());
+    boolean hasPlan = !plan.equals(ProxyPlan.NONE);
+    reply.map((hasRole ? 8 : 6) + (hasLink ? 1 : 0) + (hasPlan ? 2 : 0));
+    if (hasPlan) {
+      writePlan(reply, plan, master.proxies());
+    }
     if (hasLink) {
       writeBriefing(reply.bulk("link"), master);
     }
@@ -129,6 +148,18 @@ record ProxyCommands(
       reply.array(3).bulk(replica.address().host());
       reply.bulk(Integer.toString(replica.address().port())).bulk(master.zoneOf(replica.address()));
     }
+  }
+
+  private static void writePlan(ReplyBuffer reply, ProxyPlan plan, ProxyState state) {
+    reply.bulk("hold-scope").bulk(plan.admitsWritesIn(state) ? "publishers" : "all");
+    reply.bulk("prepare").array(plan.target().isPresent() ? 3 : 0);
+    plan.target()
+        .ifPresent(
+            target ->
+                reply
+                    .bulk(target.address().host())
+                    .bulk(Integer.toString(target.address().port()))
+                    .bulk(Long.toString(target.epoch())));
   }
 
   private void writeBriefing(ReplyBuffer reply, PrimaryView master) {

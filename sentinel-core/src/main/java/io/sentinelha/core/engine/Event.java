@@ -67,7 +67,8 @@ public sealed interface Event
         Event.HelloRequested,
         Event.MonitorLineChanged,
         Event.ConsentGiven,
-        Event.FsyncRead {
+        Event.FsyncRead,
+        Event.ProxyProgressed {
 
   /** The state is loaded and the listener is open. */
   record Started() implements Event {}
@@ -307,6 +308,8 @@ public sealed interface Event
   record ProxyReported(String name, ProxyState.Status status) implements Event {}
 
   record ProxyLeft(String name, String id) implements Event {}
+
+  record ProxyProgressed(String name, String id, ProxyProgress progress) implements Event {}
 
   /** A proxy reports on its link to a standby's source. */
   record LinkReported(String name, String proxyId, LinkStatus status, Map<String, String> fields)

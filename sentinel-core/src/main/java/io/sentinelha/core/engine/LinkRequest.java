@@ -77,14 +77,26 @@ public sealed interface LinkRequest
    *     renamed or forbidden command would abort it
    * @param epoch in a lossless group: a node that has seen a later epoch refuses
    * @param abortsFailover whether FAILOVER ABORT is sent first
+   * @param keepsSubscribers whether subscribers stay connected, because proxies have prepared them
    */
   record ChangeRole(
       Optional<Endpoint> master,
       Guard guard,
       boolean withoutTransaction,
       OptionalLong epoch,
-      boolean abortsFailover)
+      boolean abortsFailover,
+      boolean keepsSubscribers)
       implements LinkRequest {
+
+    public ChangeRole(
+        Optional<Endpoint> master,
+        Guard guard,
+        boolean withoutTransaction,
+        OptionalLong epoch,
+        boolean abortsFailover) {
+      this(master, guard, withoutTransaction, epoch, abortsFailover, false);
+    }
+
     public ChangeRole(Optional<Endpoint> master, Guard guard, boolean withoutTransaction) {
       this(master, guard, withoutTransaction, OptionalLong.empty(), false);
     }

@@ -200,7 +200,7 @@ final class RequestWriter {
       to.text(
           answer -> {
             if (answer.error().isEmpty()) {
-              persistAndDisconnect();
+              persistAndDisconnect(change);
             }
             done.accept(answer.error());
           },
@@ -213,7 +213,7 @@ final class RequestWriter {
     to.sendIgnoringReply("MULTI");
     abortFailover(change); // In the transaction, so that no paused write runs before SLAVEOF.
     to.text(queued::add, "SLAVEOF", host, port);
-    persistAndDisconnect();
+    persistAndDisconnect(change);
     unconfirmedRoleChange = Optional.of(change);
     to.transaction(
         answer -> {
@@ -240,10 +240,12 @@ final class RequestWriter {
   }
 
   /** Persists a role change, and disconnects clients so that they look up the master again. */
-  private void persistAndDisconnect() {
+  private void persistAndDisconnect(LinkRequest.ChangeRole change) {
     to.sendIgnoringReply("CONFIG", "REWRITE");
     to.sendIgnoringReply("CLIENT", "KILL", "TYPE", "normal");
-    to.sendIgnoringReply("CLIENT", "KILL", "TYPE", "pubsub");
+    if (!change.keepsSubscribers()) {
+      to.sendIgnoringReply("CLIENT", "KILL", "TYPE", "pubsub");
+    }
   }
 
   /**
@@ -300,7 +302,8 @@ final class RequestWriter {
     if (change.master().isPresent()) {
       sendEpoch(change);
       to.text(
-          answer -> answer.value().filter("OK"::equals).ifPresent(ok -> persistAndDisconnect()),
+          answer ->
+              answer.value().filter("OK"::equals).ifPresent(ok -> persistAndDisconnect(change)),
           "SLAVEOF",
           change.master().get().host(),
           Integer.toString(change.master().get().port()));

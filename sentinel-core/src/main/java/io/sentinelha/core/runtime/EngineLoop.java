@@ -109,7 +109,9 @@ final class EngineLoop {
     this.performer = performer;
     this.ioBarrier = ioBarrier;
     this.onFatal = onFatal;
-    this.published = new TimedView(engine.view(), engine.standbyDetails(), clock.getAsLong());
+    this.published =
+        new TimedView(
+            engine.view(), engine.standbyDetails(), engine.proxyPlans(), clock.getAsLong());
     this.thread = new Thread(this::run, "engine");
   }
 
@@ -270,7 +272,7 @@ final class EngineLoop {
     long start = System.nanoTime();
     isViewAwaited = false;
     long at = clock.getAsLong();
-    published = new TimedView(engine.view(), engine.standbyDetails(), at);
+    published = new TimedView(engine.view(), engine.standbyDetails(), engine.proxyPlans(), at);
     // With many masters, building views at the full rate would dominate the work.
     long cost = System.nanoTime() - start;
     long rest =

@@ -3,6 +3,7 @@ package io.sentinelha.core.runtime;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.ProxyPlan;
 import io.sentinelha.core.engine.StandbyDetails;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
@@ -147,6 +148,11 @@ final class LiveOverview implements Overview, AutoCloseable {
   @Override
   public StandbyDetails standby(String name) {
     return published.get().standby(name);
+  }
+
+  @Override
+  public ProxyPlan proxyPlan(String name) {
+    return published.get().proxyPlans().getOrDefault(name, ProxyPlan.NONE);
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.sentinelha.core.status;
 
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.ProxyPlan;
 import io.sentinelha.core.engine.StandbyDetails;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.whatif.Confirmations;
@@ -19,6 +20,10 @@ public interface Overview {
   /** What the view lacks about a group with a link. */
   default StandbyDetails standby(String name) {
     return StandbyDetails.NONE;
+  }
+
+  default ProxyPlan proxyPlan(String name) {
+    return ProxyPlan.NONE;
   }
 
   /** How many databases all of a group's nodes had lately; empty until they have answered. */

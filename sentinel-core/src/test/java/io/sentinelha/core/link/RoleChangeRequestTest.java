@@ -19,6 +19,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** How the replies to the commands of a role change determine its result. */
 final class RoleChangeRequestTest {
 
+  private boolean keepsSubscribers;
+
   private static final String ABORTED =
       "-EXECABORT Transaction discarded because of previous errors.";
 
@@ -41,12 +43,22 @@ final class RoleChangeRequestTest {
       links.open(server.address(), ChannelKind.COMMAND);
       links.next(Event.ChannelOpened.class);
       Optional<Endpoint> master = Optional.of(new Endpoint("10.0.0.1", 6379));
-      links.send(new LinkRequest.ChangeRole(master, Guard.OFF, plain));
+      links.send(
+          new LinkRequest.ChangeRole(
+              master, Guard.OFF, plain, OptionalLong.empty(), false, keepsSubscribers));
       Optional<String> error = links.next(Event.RoleChangeAnswered.class).error();
       links.send(new LinkRequest.Ping());
       links.next(Event.PingAnswered.class); // All before it was heard.
       return error;
     }
+  }
+
+  @Test
+  void aPreparedTargetKeepsOnlyItsSubscribers() throws Exception {
+    keepsSubscribers = true;
+
+    assertThat(refusal(true, "+OK", "+OK", "+OK")).isEmpty();
+    assertThat(heard).contains("CLIENT KILL TYPE normal").doesNotContain("CLIENT KILL TYPE pubsub");
   }
 
   @Test

@@ -190,13 +190,17 @@ public record Assessor(EngineContext ctx, MonitoredMaster master) {
             .isPresent();
   }
 
-  /** The replica to promote: the requested one, or else the best. */
+  /** The replica to promote: the requested one, the one that proxies prepared for, or the best. */
   Optional<DataNode> switchoverTarget() {
     Assessment group = assess(ctx, master);
     Optional<Endpoint> to = master.failover().switchover().flatMap(SwitchoverRequest::to);
     // A requested replica that has become ineligible is not promoted, and no other takes its place.
     return to.isEmpty()
-        ? group.best()
+        ? new ProxyPreparation(ctx, master)
+            .target()
+            .filter(
+                r -> ReplicaSelection.isEligible(NodeSnapshots.of(master, r), group.selection()))
+            .or(group::best)
         : to.flatMap(master::replica)
             .filter(
                 r -> ReplicaSelection.isEligible(NodeSnapshots.of(master, r), group.selection()));

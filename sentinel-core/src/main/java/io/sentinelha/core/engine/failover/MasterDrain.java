@@ -37,6 +37,7 @@ public record MasterDrain(EngineContext ctx, MonitoredMaster master) {
         || (!stage.reason().mustCatchUp() && !isWorthPausing())) {
       master.advance(stage.toSelecting(ctx.now));
     } else if (PromiseRound.mayInterruptMaster(ctx, master, stage, stage.began())
+        && new ProxyPreparation(ctx, master).isOver(stage)
         && new ProxyCoordinator(ctx, master).areDrained()) {
       master.advance(stage.pausing(ctx.now));
       new WritePause(ctx, master).send(stage.reason().mustCatchUp());
@@ -106,6 +107,11 @@ public record MasterDrain(EngineContext ctx, MonitoredMaster master) {
   }
 
   private void awaitReplica(Draining stage) {
+    if (master.proxies.target.isPresent()
+        && stage.switchover().filter(request -> request.to().isEmpty()).isPresent()
+        && ctx.isDue(stage.since() + stepMillis() / 2)) {
+      new ProxyPreparation(ctx, master).end(); // Another replica may have caught up.
+    }
     boolean isLate = ctx.isDue(stage.since() + stepMillis());
     boolean isPaused =
         master.node().link.isOpen()

@@ -3,6 +3,7 @@ package io.sentinelha.core.engine.failover;
 import io.sentinelha.core.engine.EngineReply;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.EventName;
+import io.sentinelha.core.engine.ProxyPlan;
 import io.sentinelha.core.engine.ProxyState;
 import io.sentinelha.core.engine.ProxyState.Registration;
 import io.sentinelha.core.engine.ProxyState.Status;
@@ -10,10 +11,12 @@ import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.FailoverReason;
+import io.sentinelha.core.engine.model.GroupProxies.Advance;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.ProxyHold;
 import io.sentinelha.core.engine.model.ProxyHold.Stage;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -28,7 +31,10 @@ public record ProxyCoordinator(EngineContext ctx, MonitoredMaster master) {
   /** The longest drain, well below the time for which a proxy holds its clients by default. */
   private static final long DRAIN_MILLIS = 5_000;
 
-  /** The longest wait after the promotion. By then the lease of a frozen proxy has ended. */
+  /** The longest wait after the promotion. A proxy gives up its last subscribers earlier. */
+  private static final long LONGEST_MOVE_MILLIS = 30_000;
+
+  /** The wait for a proxy that moves no subscriber. By then the lease of a frozen one has ended. */
   private static final long MOVE_MILLIS = ProxyState.LEASE_MILLIS + 1_000;
 
   /** A proxy that knows of a hold reports ten times in this period. */
@@ -56,14 +62,25 @@ public record ProxyCoordinator(EngineContext ctx, MonitoredMaster master) {
                     ? hold.withDrained(
                         Stream.concat(hold.drained().stream(), Stream.of(status.id())).toList())
                     : hold);
-    if (isNew || master.proxies.hold.isPresent()) {
+    if (isNew || master.proxies.hold.isPresent() || master.proxies.target.isPresent()) {
       master.scheduleEvaluation();
     } else {
       master.viewChanged();
     }
   }
 
+  /** The report that follows it schedules the evaluation. */
+  public void progressed(Event.ProxyProgressed e) {
+    if (master.proxies.registered.containsKey(e.id())) {
+      Advance last = master.proxies.progress.get(e.id());
+      long at =
+          last != null && last.progress().steps() == e.progress().steps() ? last.at() : ctx.now;
+      master.proxies.progress.put(e.id(), new Advance(e.progress(), at));
+    }
+  }
+
   public void left(String id) {
+    master.proxies.progress.remove(id);
     Registration gone = master.proxies.registered.remove(id);
     if (gone != null) {
       announce(EventName.PROXY_LEFT, gone.status());
@@ -132,7 +149,7 @@ public record ProxyCoordinator(EngineContext ctx, MonitoredMaster master) {
   }
 
   /** Whether the switch can be tried again: an operator's or a failback, but not a handover. */
-  private boolean isOptional() {
+  boolean isOptional() {
     return master.failover() instanceof Failover.Draining draining
         && draining
             .switchover()
@@ -163,6 +180,9 @@ public record ProxyCoordinator(EngineContext ctx, MonitoredMaster master) {
   /** Moves or releases the proxies, once the switch has succeeded or failed. */
   public void afterFailover() {
     ProxyHold hold = master.proxies.hold.orElse(null);
+    if (hold == null && master.isIdle()) {
+      new ProxyPreparation(ctx, master).end();
+    }
     if (hold == null || !master.isAddressSaved()) {
       return;
     }
@@ -182,9 +202,22 @@ public record ProxyCoordinator(EngineContext ctx, MonitoredMaster master) {
       master.events.publish(EventName.PROXY_MOVE, " epoch " + epoch);
     }
     List<Registration> pending = awaited();
-    if (pending.isEmpty() || ctx.isDue(hold.since() + MOVE_MILLIS)) {
+    List<Advance> moving =
+        pending.stream()
+            .map(proxy -> master.proxies.progress.get(proxy.status().id()))
+            .filter(Objects::nonNull)
+            .toList();
+    long advancedAt = moving.stream().mapToLong(Advance::at).reduce(hold.since(), Math::max);
+    long until = Math.min(advancedAt + MOVE_MILLIS, hold.since() + LONGEST_MOVE_MILLIS);
+    if (pending.isEmpty() || ctx.isDue(until)) {
       passOver(pending);
       release(hold);
+    } else if (master.proxies.resumedHold != hold.id()
+        && moving.size() == pending.size()
+        && moving.stream().allMatch(proxy -> proxy.progress().writableEpoch() == epoch)) {
+      master.proxies.resumedHold = hold.id();
+      master.viewChanged();
+      master.events.publish(EventName.PROXY_RESUME, " ms " + (ctx.now + 1 - hold.id()));
     }
   }
 
@@ -195,9 +228,19 @@ public record ProxyCoordinator(EngineContext ctx, MonitoredMaster master) {
   private void release(ProxyHold hold) {
     master.proxies.hold = Optional.empty();
     master.proxies.heldUntil = EngineTime.NEVER;
+    master.proxies.resumedHold = 0;
+    new ProxyPreparation(ctx, master).end();
     master.viewChanged();
     String duration = " ms " + (ctx.now + 1 - hold.id());
     master.events.publish(EventName.PROXY_RELEASE, duration);
+  }
+
+  public ProxyPlan plan() {
+    return new ProxyPlan(
+        master.proxies.target.map(
+            to -> new ProxyPlan.Target(to.epoch(), ctx.announced(to.address()))),
+        master.proxies.resumedHold,
+        master.configEpoch.value());
   }
 
   public ProxyState stateOf() {

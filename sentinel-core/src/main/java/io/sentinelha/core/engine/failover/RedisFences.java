@@ -85,7 +85,8 @@ record RedisFences(EngineContext ctx, MonitoredMaster master) {
             Guard.OFF,
             true,
             OptionalLong.empty(),
-            abortsFailover));
+            abortsFailover,
+            new ProxyPreparation(ctx, master).isTarget(node)));
     node.requestInfo();
     if (!node.isFenced()) {
       master.events.publish(EventName.SLAVE_DETACHED, node);

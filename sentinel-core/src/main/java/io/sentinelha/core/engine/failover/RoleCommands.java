@@ -162,7 +162,12 @@ public record RoleCommands(EngineContext ctx, MonitoredMaster master) {
       master.observer.promotionSent(chosen);
       chosen.send(
           new LinkRequest.ChangeRole(
-              link, master.guardFor(chosen), withoutTransaction, epoch, abortsFailover(chosen)));
+              link,
+              master.guardFor(chosen),
+              withoutTransaction,
+              epoch,
+              abortsFailover(chosen),
+              new ProxyPreparation(ctx, master).isTarget(chosen)));
     }
     lead.ifPresent(request -> chosen.send(request));
     chosen.requestInfo();

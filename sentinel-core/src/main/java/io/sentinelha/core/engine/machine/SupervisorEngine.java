@@ -4,6 +4,7 @@ import io.sentinelha.core.engine.Account;
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.ProxyPlan;
 import io.sentinelha.core.engine.StandbyDetails;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.account.FailoverRecorder;
@@ -110,6 +111,11 @@ public final class SupervisorEngine {
     return new SupervisorViewBuilder(ctx, registry).standbyDetails();
   }
 
+  /** By the master's name; only for those in a switchover with many subscribers. */
+  public Map<String, ProxyPlan> proxyPlans() {
+    return new SupervisorViewBuilder(ctx, registry).proxyPlans();
+  }
+
   /** Runs replica selection now, without acting on it; empty if the master is unknown. */
   public List<Account.Verdict> rankReplicas(String masterName) {
     return registry
@@ -139,6 +145,10 @@ public final class SupervisorEngine {
       new VoteHandler(ctx, registry).asked(e);
     } else if (event instanceof Event.ProxyReported e) {
       registry.master(e.name()).ifPresent(master -> new ProxyCoordinator(ctx, master).reported(e));
+    } else if (event instanceof Event.ProxyProgressed e) {
+      registry
+          .master(e.name())
+          .ifPresent(master -> new ProxyCoordinator(ctx, master).progressed(e));
     } else if (event instanceof Event.ProxyLeft e) {
       registry.master(e.name()).ifPresent(master -> new ProxyCoordinator(ctx, master).left(e.id()));
     } else if (event instanceof Event.LinkReported e) {

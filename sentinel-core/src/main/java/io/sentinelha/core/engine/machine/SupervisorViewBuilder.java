@@ -4,6 +4,7 @@ import io.sentinelha.core.engine.Eligibility;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.IgnoredHello;
 import io.sentinelha.core.engine.LeftAlone;
+import io.sentinelha.core.engine.ProxyPlan;
 import io.sentinelha.core.engine.StandbyDetails;
 import io.sentinelha.core.engine.StandbyView;
 import io.sentinelha.core.engine.SupervisorView;
@@ -100,6 +101,16 @@ record SupervisorViewBuilder(EngineContext ctx, MasterRegistry registry) {
         leftAlone(master),
         master.rememberedView,
         standby(master));
+  }
+
+  Map<String, ProxyPlan> proxyPlans() {
+    Map<String, ProxyPlan> plans = new LinkedHashMap<>();
+    for (MonitoredMaster master : registry.masters()) {
+      if (master.proxies.target.isPresent() || master.proxies.resumedHold != 0) {
+        plans.put(master.name, new ProxyCoordinator(ctx, master).plan());
+      }
+    }
+    return plans;
   }
 
   Map<String, StandbyDetails> standbyDetails() {

@@ -1,5 +1,7 @@
 package io.sentinelha.core.engine.model;
 
+import io.sentinelha.core.engine.ProxyPlan;
+import io.sentinelha.core.engine.ProxyProgress;
 import io.sentinelha.core.engine.ProxyState;
 import io.sentinelha.core.engine.context.EngineTime;
 import java.util.LinkedHashMap;
@@ -16,6 +18,21 @@ public final class GroupProxies {
 
   /** An operator's hold of the proxies lasts until then. */
   public long heldUntil = EngineTime.NEVER;
+
+  /** By the proxy's id. Only a proxy that has had many subscribers reports its progress. */
+  public final Map<String, Advance> progress = new LinkedHashMap<>();
+
+  /** The replica on which the proxies subscribe ahead of a switchover. */
+  public Optional<ProxyPlan.Target> target = Optional.empty();
+
+  /** When the proxies were told the target. */
+  public long targetSince = EngineTime.NEVER;
+
+  /** The id of the hold once it applies only to publishers; otherwise 0. */
+  public long resumedHold;
+
+  /** A proxy's latest progress, and when its steps last changed. */
+  public record Advance(ProxyProgress progress, long at) {}
 
   GroupProxies() {}
 }

@@ -7,6 +7,7 @@ import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.HandoverRequest;
 import io.sentinelha.core.engine.LinkId;
+import io.sentinelha.core.engine.ProxyProgress;
 import io.sentinelha.core.engine.ProxyState;
 import io.sentinelha.quorum.Epoch;
 import io.sentinelha.quorum.standby.DiscardConsent;
@@ -41,6 +42,7 @@ final class EventTest {
           Map.entry(DiscardConsent.class, new DiscardConsent(1, "r", new Position("a", 1))),
           Map.entry(RoleRecord.class, RoleRecord.NONE),
           Map.entry(LinkStatus.class, LinkStatus.of(Map.of("link-state", "idle")).orElseThrow()),
+          Map.entry(ProxyProgress.class, new ProxyProgress(true, 1, 1, 1)),
           Map.entry(ProxyState.Status.class, new ProxyState.Status("unknown", "p:1", "", 1, 2, 3)),
           Map.entry(
               Electorate.class, new Electorate(2, Epoch.ZERO, List.of(), List.of(), 2, false)),

@@ -6,6 +6,7 @@ import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.Guard;
 import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.PrimarySettings;
+import io.sentinelha.core.engine.ProxyProgress;
 import io.sentinelha.core.engine.ProxyState;
 import io.sentinelha.core.engine.WriteSafety;
 import io.sentinelha.core.sim.SimulatedDataServer;
@@ -143,6 +144,7 @@ final class ScenarioRunner {
           ask(w[1], id -> new Event.Monitor(id, w[2], host(w[3]).address, Integer.parseInt(w[4])));
       case "switchover" -> ask(w[1], id -> new Event.Switchover(id, w[2], Optional.empty(), 5_000));
       case "proxy" -> proxy(w);
+      case "progress" -> progress(w);
       case "hello" -> hello(w);
       default -> throw new IllegalArgumentException("unknown scenario command:  " + command);
     }
@@ -180,6 +182,15 @@ final class ScenarioRunner {
     long hold = w.length > 3 ? told.holdId() : 0;
     var status = new ProxyState.Status(w[2], w[2] + ":6379", "", 1, hold, told.epoch());
     supervisor(w[1]).ask(id -> new Event.ProxyReported(SimulationRun.MASTER, status), reply -> {});
+  }
+
+  /** {@code progress s1 a STEPS PREPARED-EPOCH WRITABLE-EPOCH}, and the report that follows it. */
+  private void progress(String[] w) {
+    var progress =
+        new ProxyProgress(true, Long.parseLong(w[3]), Long.parseLong(w[4]), Long.parseLong(w[5]));
+    supervisor(w[1])
+        .ask(id -> new Event.ProxyProgressed(SimulationRun.MASTER, w[2], progress), reply -> {});
+    proxy(new String[] {w[0], w[1], w[2]});
   }
 
   private void ask(String name, java.util.function.LongFunction<Event> command) {

@@ -1,0 +1,203 @@
+package io.sentinelha.proxy;
+
+import static io.sentinelha.proxy.ScriptedNode.bulk;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.sentinelha.resp.client.RespClient;
+import io.sentinelha.testkit.FreePorts;
+import java.io.IOException;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import javax.net.ServerSocketFactory;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Takes a proxy with many subscribers through a switchover, with the test as its leader. */
+final class ManySubscribersTest {
+  private static final int TIMEOUT_MILLIS = 60_000;
+  private static final int COUNT = MoveQueue.FEW + 8;
+  private static final String RENEWAL = "subscribe c";
+
+  private final Deque<AutoCloseable> opened = new ArrayDeque<>();
+  private final List<RespClient> subscribers = new ArrayList<>();
+  private final CompletableFuture<String> renewal = new CompletableFuture<>();
+  private final int port = FreePorts.next();
+  private volatile String instructions = "";
+  private final ScriptedNode former =
+      open(new ScriptedNode(ServerSocketFactory.getDefault(), this::serve));
+  private final ScriptedNode target =
+      open(new ScriptedNode(ServerSocketFactory.getDefault(), this::serve));
+  private final ScriptedNode leader =
+      open(
+          new ScriptedNode(
+              ServerSocketFactory.getDefault(),
+              command -> command.startsWith("SENTINEL PROXY REPORT") ? instructions : "+OK\r\n"));
+
+  ManySubscribersTest() throws IOException {}
+
+  private <T extends AutoCloseable> T open(T resource) {
+    opened.push(resource);
+    return resource;
+  }
+
+  @AfterEach
+  void closeAll() throws Exception {
+    renewal.complete(push("subscribe"));
+    for (AutoCloseable resource : opened) {
+      resource.close();
+    }
+  }
+
+  private static String push(String kind) {
+    return "*3\r\n" + bulk(kind) + bulk("c") + bulk("1");
+  }
+
+  private String serve(String command) {
+    return switch (command) {
+      case "SUBSCRIBE c" -> push("subscribe");
+      case RENEWAL -> renewal.join();
+      case "COMMAND" -> "*1\r\n*3\r\n+incr\r\n:2\r\n*1\r\n+write\r\n";
+      default -> command.startsWith("INFO") ? bulk("role:master\r\n") : "+OK\r\n";
+    };
+  }
+
+  /** The target is the master of epoch 1. An empty scope ends the hold. */
+  private void instruct(int epoch, String scope, boolean prepares) {
+    instructions =
+        ("%%8 +ip +127.0.0.1 +port +%d +config-epoch +%d +hold-id +%d +hold-ms +600000"
+                + " +replicas *0 +hold-scope +%s +prepare %s ")
+            .formatted(
+                (epoch == 0 ? former : target).port(),
+                epoch,
+                scope.isEmpty() ? 0 : 7,
+                scope,
+                prepares ? "*3 +127.0.0.1 +" + target.port() + " +1" : "*0")
+            .replace(" ", "\r\n");
+  }
+
+  private static void until(Callable<Boolean> condition) {
+    await()
+        .pollInterval(Duration.ofMillis(10))
+        .atMost(Duration.ofMillis(TIMEOUT_MILLIS))
+        .until(condition);
+  }
+
+  private void awaitReport(String pattern) {
+    until(() -> leader.commands.stream().anyMatch(c -> c.matches("SENTINEL PROXY " + pattern)));
+  }
+
+  private ProxyServer start(int maxClients) throws Exception {
+    instruct(0, "", false);
+    String options =
+        "--master m --io-threads 1 --hold-timeout 1h --server-timeout 1h --port %d --sentinels 127.0.0.1:%d --maxclients %d"
+            .formatted(port, leader.port(), maxClients);
+    ProxyServer proxy = open(ProxyServer.start(ProxyConfig.of(List.of(options.split(" ")))));
+    for (int i = 0; i < COUNT; i++) {
+      subscribers.add(open(new RespClient(port, TIMEOUT_MILLIS)));
+      subscribers.get(i).call("SUBSCRIBE", "c");
+    }
+    return proxy;
+  }
+
+  private void promote(boolean prepares) {
+    instruct(0, "all", prepares);
+    awaitReport("REPORT .* 7 0");
+    instruct(1, "all", prepares);
+  }
+
+  private void assertAllMove(ProxyServer proxy) throws IOException {
+    awaitReport("REPORT .* 7 1");
+    instruct(1, "", false);
+    assertAllAreServed();
+    assertThat(target.commands).filteredOn(RENEWAL::equals).hasSize(COUNT);
+    assertThat(proxy.status().get(0).abandonedMoves()).isZero();
+  }
+
+  private void assertAllAreServed() throws IOException {
+    for (RespClient subscriber : subscribers) {
+      assertThat(RespClient.text(subscriber.call("PING"))).isEqualTo("OK");
+    }
+  }
+
+  @Test
+  void writersGoOnWhileSubscribersMoveAndPublishersWait() throws Exception {
+    ProxyServer proxy = start(1_000);
+    promote(false);
+    awaitReport("PROGRESS .* 0 1");
+    former.close();
+    instruct(1, "publishers", false);
+    RespClient publisher = open(new RespClient(port, TIMEOUT_MILLIS));
+    publisher.call("PING");
+    publisher.send("PUBLISH", "c", "m");
+
+    open(new RespClient(port, TIMEOUT_MILLIS)).call("INCR", "a");
+    assertThat(target.commands).contains("INCR a").doesNotContain("PUBLISH c m");
+
+    renewal.complete(push("subscribe"));
+    assertAllMove(proxy);
+    assertThat(RespClient.text(publisher.receive(TIMEOUT_MILLIS))).isEqualTo("OK");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {3, COUNT})
+  void subscribersArePreparedWithinMaxclientsAndGetNoMessageTwice(int room) throws Exception {
+    ProxyServer proxy = start(COUNT + room);
+    renewal.complete(push("subscribe") + (room == COUNT ? push("message") : ""));
+    instruct(0, "", true);
+    awaitReport("PROGRESS .* 1 0");
+    assertThat(target.commands).hasSize(Math.min(COUNT, 2 * room));
+
+    promote(true);
+    assertAllMove(proxy);
+  }
+
+  @Test
+  void abortedSwitchoverClosesOnlyTheSpareConnections() throws Exception {
+    start(1_000);
+    renewal.complete(push("subscribe") + push("message"));
+    instruct(0, "", true);
+    awaitReport("PROGRESS .* 1 0");
+    assertThat(target.connections()).isEqualTo(COUNT);
+
+    instruct(0, "", false);
+    until(() -> target.connections() == 0);
+    assertAllAreServed();
+  }
+
+  @Test
+  void fullTargetEndsThePreparation() throws Exception {
+    start(1_000);
+    renewal.complete("-ERR max number of clients reached\r\n");
+    instruct(0, "", true);
+    awaitReport("PROGRESS .* 1 0");
+
+    until(() -> target.connections() == 0);
+    assertThat(target.commands).hasSizeLessThan(COUNT);
+    assertAllAreServed();
+  }
+
+  @Test
+  void subscribersThatAreLeftAtTheReleaseAreDisconnectedAndCounted() throws Exception {
+    ProxyServer proxy = start(1_000);
+    promote(false);
+    awaitReport("PROGRESS .* 0 1");
+    instruct(1, "", false);
+
+    for (RespClient subscriber : subscribers) {
+      assertThatThrownBy(() -> subscriber.receive(TIMEOUT_MILLIS))
+          .isInstanceOf(IOException.class)
+          .isNotInstanceOf(SocketTimeoutException.class);
+    }
+    until(() -> proxy.status().get(0).abandonedMoves() == COUNT && former.connections() == 0);
+  }
+}
