@@ -42,6 +42,7 @@ final class MoveQueue {
     IDLE
   }
 
+  final ConnectTurns<ProxiedClient> turns = new ConnectTurns<>(ProxiedClient::flushLater);
   private final SessionGroup group;
   private final Map<Kind, Queue<ProxiedClient>> queues = new EnumMap<>(Kind.class);
   private final ConnectWindow<ProxiedClient> window = new ConnectWindow<>();
@@ -123,6 +124,7 @@ final class MoveQueue {
       group.service.subscribers.onStep();
       if (subscribers.decrementAndGet() == 0) {
         group.reportProgress();
+        turns.reset();
       }
     }
     wake();
@@ -135,6 +137,7 @@ final class MoveQueue {
 
   void tick(long now) {
     window.tick(now);
+    turns.tick(now);
     wake();
   }
 

@@ -44,6 +44,7 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements Sessio
   private long timedSince = UNTIMED;
   private int idleSeconds;
   private boolean wantsTurn;
+  private boolean connectsInTurn;
   private boolean countsAsSubscriber;
   private boolean ticking;
   private boolean flushPending;
@@ -172,6 +173,14 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements Sessio
     follow();
   }
 
+  boolean mayConnect() {
+    if (!group.moves.hasSubscribers() || session.isSubscribed()) {
+      return true;
+    }
+    connectsInTurn = true;
+    return group.moves.turns.request(this, nowMillis());
+  }
+
   private void countAsSubscriber() {
     if (countsAsSubscriber != (session.isSubscribed() && !upstream.hasEnded())) {
       countsAsSubscriber = !countsAsSubscriber;
@@ -254,6 +263,10 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements Sessio
         session.holdOnlyPublishing();
       }
       upstream.openIfWanted(this);
+    }
+    if (connectsInTurn && !session.isMoving()) {
+      connectsInTurn = false;
+      group.moves.turns.onEnded(this);
     }
     if (place == Place.MOVING && !session.isMoving()) {
       group.moves.remove(this);

@@ -92,6 +92,9 @@ final class Upstream {
     boolean scanOnly = early.isEmpty() && route.backends().get(backend) != Use.OPEN;
     ReplicationBarrier barrier = route.toMaster() && !scanOnly ? group.barrier(backend) : null;
     if (barrier == null || barrier.isOpen()) {
+      if (!client.mayConnect()) {
+        return;
+      }
       sought = null;
       connectAt = client.nowMillis() + RECONNECT_MILLIS;
       var connection = new ServerConnection(client, backend, route.toMaster(), scanOnly, barrier);
