@@ -46,6 +46,7 @@ final class CommandListTest {
           "sentinel|proxy",
           "sentinel|removals",
           "sentinel|standby",
+          "sentinel|summary",
           "sentinel|primary",
           "sentinel|primaries",
           "sentinel|get-primary-addr-by-name",

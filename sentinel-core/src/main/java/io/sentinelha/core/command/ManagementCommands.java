@@ -4,6 +4,7 @@ import io.sentinelha.core.engine.CandidateId;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.EngineReply;
 import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.GroupSummary;
 import io.sentinelha.core.engine.HelloMessage;
 import io.sentinelha.core.engine.HostName;
 import io.sentinelha.core.engine.Removal;
@@ -91,6 +92,13 @@ record ManagementCommands(Supplier<SupervisorView> view, EngineGateway engine, P
   void submitPipelined(CommandCall call, LongFunction<Event> event) {
     PipelinedReply later = call.deferPipelined();
     engine.submit(event, answer -> later.complete(to -> write(to, answer)));
+  }
+
+  void summary(CommandCall call) {
+    String name = call.args().text(2);
+    GroupSummary summary =
+        GroupSummary.parse(call.args().text(3)).orElseThrow(() -> CommandError.SYNTAX);
+    submitPipelined(call, id -> new Event.SummaryReceived(id, name, summary));
   }
 
   void monitor(CommandCall call) {

@@ -70,6 +70,7 @@ public record SentinelCommands(
         .on("sentinel|remove-replica", removals::replica)
         .on("sentinel|remove-supervisor", removals::supervisor)
         .on("sentinel|removals", removals::forwarded)
+        .on("sentinel|summary", management::summary)
         .on("sentinel|proxy", new ProxyCommands(view, standbys, clock, engine, overview)::handle)
         .on("sentinel|standby", new StandbyCommands(management, standbys, clock)::handle)
         .on("sentinel|set", management::set)

@@ -58,6 +58,8 @@ final class SentinelHelp {
           "    Stop counting a stopped supervisor, on all supervisors.",
           "REMOVALS <name> <kind> <subject> <stamp> <state> [...]",
           "    Used between supervisors: the replicas and supervisors that were removed.",
+          "SUMMARY <name> <summary>",
+          "    Used between supervisors: what each knows of a lossless group of Redis servers.",
           "PROXY LIST <name>",
           "    Show the proxies of a master. They use PROXY REPORT and PROXY LEAVE.",
           "STANDBY STATUS <name>",

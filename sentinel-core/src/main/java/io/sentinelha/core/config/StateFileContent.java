@@ -1,5 +1,6 @@
 package io.sentinelha.core.config;
 
+import io.sentinelha.core.engine.GroupSummary;
 import io.sentinelha.core.engine.SavedRole;
 import io.sentinelha.quorum.view.View;
 import java.util.Collections;
@@ -66,10 +67,16 @@ record StateFileContent(
     return equals(EMPTY);
   }
 
+  /** The marks of a lossless group of stock servers count as its view. */
   boolean differsOnlyInViews(StateFileContent other) {
-    return !views.equals(other.views)
-        && other.equals(
-            new StateFileContent(
-                server, sentinel, masters, removed, other.views, roles, requirePassHash));
+    return !equals(other) && withoutViews().equals(other.withoutViews());
+  }
+
+  private StateFileContent withoutViews() {
+    Map<String, SavedRole> rest = new LinkedHashMap<>(roles);
+    rest.replaceAll((master, role) -> role.with(role.marks().without(GroupSummary.MARKS)));
+    rest.values().removeIf(SavedRole.NONE::equals);
+    return new StateFileContent(
+        server, sentinel, masters, removed, Map.of(), rest, requirePassHash);
   }
 }

@@ -68,7 +68,9 @@ public sealed interface Event
         Event.MonitorLineChanged,
         Event.ConsentGiven,
         Event.FsyncRead,
-        Event.ProxyProgressed {
+        Event.ProxyProgressed,
+        Event.SummaryReceived,
+        Event.SummaryAnswered {
 
   /** The state is loaded and the listener is open. */
   record Started() implements Event {}
@@ -240,6 +242,10 @@ public sealed interface Event
       LinkId link, long attempt, long masterId, Optional<RoleAnswer> answer, boolean isRefused)
       implements Event, OfMaster {}
 
+  /** The answer to {@link LinkRequest.SendSummary}; empty when it was an error. */
+  record SummaryAnswered(LinkId link, long attempt, long masterId, Optional<GroupSummary> summary)
+      implements Event, OfMaster {}
+
   /** The answer to {@link LinkRequest.RemoveMember}. */
   record MemberRemoved(LinkId link, long attempt, Optional<String> error)
       implements Event, OfConnection {}
@@ -332,6 +338,9 @@ public sealed interface Event
 
   /** An operator is about to give up the group's data for that of this source. */
   record ConsentGiven(long requestId, String name, DiscardConsent consent) implements Event {}
+
+  /** A peer sends its summary of a group, and asks for this supervisor's. */
+  record SummaryReceived(long requestId, String name, GroupSummary summary) implements Event {}
 
   /** A peer sends its role record. */
   record RoleTold(long requestId, String name, RoleRecord record) implements Event {}

@@ -9,7 +9,12 @@ package io.sentinelha.core.engine;
  *     append-only file failed. A bundled replica stops there instead
  */
 public record KeyStats(
-    long expiring, long dropped, Load load, boolean isAppendOnly, boolean hasSkippedCommands) {
+    long expiring,
+    long dropped,
+    Load load,
+    boolean isAppendOnly,
+    boolean hasSkippedCommands,
+    AofState aof) {
 
   /** What the process loaded when it started, or in its last full sync. */
   public enum Load {
@@ -19,5 +24,6 @@ public record KeyStats(
     UNKNOWN
   }
 
-  public static final KeyStats UNKNOWN = new KeyStats(0, 0, Load.UNKNOWN, false, false);
+  public static final KeyStats UNKNOWN =
+      new KeyStats(0, 0, Load.UNKNOWN, false, false, AofState.NONE);
 }

@@ -34,7 +34,8 @@ public sealed interface LinkRequest
         LinkRequest.RemoveMember,
         LinkRequest.SendRemovals,
         LinkRequest.TellRole,
-        LinkRequest.ReadFsync {
+        LinkRequest.ReadFsync,
+        LinkRequest.SendSummary {
 
   record Ping() implements LinkRequest {}
 
@@ -176,4 +177,7 @@ public sealed interface LinkRequest
 
   /** Exchange role records with a peer. Answered by {@code RoleAnswered}. */
   record TellRole(long masterId, String name, RoleRecord record) implements LinkRequest {}
+
+  /** Exchange summaries with a peer. Answered by {@code SummaryAnswered}. */
+  record SendSummary(long masterId, String name, GroupSummary summary) implements LinkRequest {}
 }

@@ -45,6 +45,13 @@ public record NodeData(
         reported.filter(h -> !isEmptied && !isMadeUp), reply.keys(), reply.keyStats(), isEmptied);
   }
 
+  /** The same, but a server whose file shows that its keys were deleted has not been emptied. */
+  public NodeData trustingFile() {
+    return history.isEmpty() && stats.aof().content() == AofState.Content.WRITES
+        ? new NodeData(history, keys, stats, false)
+        : this;
+  }
+
   public boolean hasKeys() {
     return keys.orElse(0) > 0;
   }

@@ -282,7 +282,29 @@ public record NodeInfo(
       }
       long dropped = count("expired_keys") + count("evicted_keys") + expiredInLoad;
       boolean hasSkipped = !isBundled && count("unexpected_error_replies") > 0;
-      return new KeyStats(expiring, dropped, load, flag("aof_enabled"), hasSkipped);
+      return new KeyStats(
+          expiring,
+          dropped,
+          load,
+          flag("aof_enabled"),
+          hasSkipped,
+          isBundled || !flag("aof_enabled") ? AofState.NONE : aof());
+    }
+
+    private AofState aof() {
+      long base = count("aof_base_size");
+      // Before Redis 7, the base is the whole file. Replayed commands count as changes.
+      boolean hasWrites =
+          count("aof_current_size") > base || count("rdb_changes_since_last_save") > 0;
+      AofState.Content found = hasWrites ? AofState.Content.WRITES : AofState.Content.BASE_ONLY;
+      long received = count("total_net_repl_input_bytes");
+      OptionalLong offset = number(text("slave_read_repl_offset"));
+      return new AofState(
+          base > 0 ? found : AofState.Content.NO_FILE,
+          flag("aof_rewrite_in_progress") || flag("aof_rewrite_scheduled"),
+          received > 0 && offset.isPresent()
+              ? OptionalLong.of(received - offset.getAsLong())
+              : OptionalLong.empty());
     }
 
     private long count(String key) {

@@ -193,9 +193,11 @@ final class SimulatedNode implements SimulatedParty {
       return Optional.of(
           new Event.RoleChangeAnswered(send.link(), send.attempt(), Optional.empty()));
     }
-    if (request instanceof LinkRequest.ReadGuard
-        || request instanceof LinkRequest.ReadFsync
-        || request instanceof LinkRequest.AddMember) {
+    if (request instanceof LinkRequest.ReadFsync) {
+      // A rewrite can only delay the promotion, so the copy does not wait for its end.
+      return Optional.of(new Event.FsyncRead(send.link(), send.attempt(), Optional.of(false)));
+    }
+    if (request instanceof LinkRequest.ReadGuard || request instanceof LinkRequest.AddMember) {
       return Optional.empty(); // No choice depends on the answer.
     }
     if (applyProtocolRequest(request)) {

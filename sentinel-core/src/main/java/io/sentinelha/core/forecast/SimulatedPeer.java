@@ -41,6 +41,11 @@ record SimulatedPeer(boolean isAlive, boolean abstains, boolean isInTilt)
           new Event.RoleAnswered(
               send.link(), send.attempt(), tell.masterId(), Optional.empty(), true));
     }
+    if (send.request() instanceof LinkRequest.SendSummary request) {
+      return Optional.of(
+          new Event.SummaryAnswered(
+              send.link(), send.attempt(), request.masterId(), Optional.empty()));
+    }
     if (send.request() instanceof LinkRequest.IsDown question) {
       return Optional.of(
           new Event.IsDownAnswered(

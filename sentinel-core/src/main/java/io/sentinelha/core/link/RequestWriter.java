@@ -4,6 +4,7 @@ import io.sentinelha.core.engine.CandidateId;
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.Event.PingReply;
+import io.sentinelha.core.engine.GroupSummary;
 import io.sentinelha.core.engine.Guard;
 import io.sentinelha.core.engine.HelloMessage;
 import io.sentinelha.core.engine.LinkId;
@@ -99,6 +100,8 @@ final class RequestWriter {
       sendRemovals(sentinel(effect), tell);
     } else if (request instanceof LinkRequest.TellRole tell) {
       tellRole(sentinel(effect), tell);
+    } else if (request instanceof LinkRequest.SendSummary send) {
+      sendSummary(sentinel(effect), send);
     } else if (request instanceof LinkRequest.AddMember add) {
       protocol(0, "ADD", add.member());
     } else {
@@ -332,6 +335,18 @@ final class RequestWriter {
         e ->
             new Event.RemovalsAnswered(
                 link, attempt, tell.masterId(), tell.revision(), e.isEmpty()));
+  }
+
+  private void sendSummary(String sentinel, LinkRequest.SendSummary send) {
+    to.text(
+        answer ->
+            sink.accept(
+                new Event.SummaryAnswered(
+                    link, attempt, send.masterId(), answer.value().flatMap(GroupSummary::parse))),
+        sentinel,
+        "SUMMARY",
+        send.name(),
+        send.summary().toString());
   }
 
   private void tellRole(String sentinel, LinkRequest.TellRole tell) {

@@ -12,10 +12,13 @@ import io.sentinelha.core.engine.Credentials;
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.DurableState.Peer;
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.GroupSummary;
 import io.sentinelha.core.engine.Guard;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.Removal;
+import io.sentinelha.core.engine.SavedRole;
 import io.sentinelha.core.engine.SettingOptions;
+import io.sentinelha.quorum.standby.Marks;
 import io.sentinelha.quorum.view.View;
 import io.sentinelha.quorum.view.ViewText;
 import io.sentinelha.resp.file.FileOps;
@@ -145,6 +148,35 @@ class StateFileTest {
 
     assertThat(file.save(state).isSaved()).isTrue();
     assertThat(file.save(StateChanges.pause(state, "orders", pause)).isSaved()).isFalse();
+  }
+
+  @Test
+  void theMarksOfAStockGroupAreSavedButFailNoSave() throws Exception {
+    AtomicBoolean isFull = new AtomicBoolean(true);
+    ConfigFile file = withStateFileRefused(isFull::get);
+    DurableState before = file.config().state();
+    DurableState.Primary p = before.primaries().get(0);
+    SavedRole role = SavedRole.NONE.with(Marks.NONE.with(GroupSummary.VOUCHES, 1));
+    DurableState.Primary marked =
+        new DurableState.Primary(
+            p.name(),
+            p.address(),
+            p.configEpoch(),
+            p.leaderEpoch(),
+            p.settings(),
+            p.replicas(),
+            p.peers(),
+            p.pause(),
+            p.removals(),
+            p.view(),
+            role);
+    DurableState state =
+        new DurableState(before.myId(), before.currentEpoch(), before.identity(), List.of(marked));
+    assertThat(file.save(state).isSaved()).isTrue();
+
+    isFull.set(false);
+    assertThat(file.save(state).isSaved()).isTrue();
+    assertThat(home.read().state().primaries().get(0).role()).isEqualTo(role);
   }
 
   @Test

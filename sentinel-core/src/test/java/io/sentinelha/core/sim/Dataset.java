@@ -18,6 +18,9 @@ public final class Dataset {
   /** The entry with which a master deletes an expired key on its replicas. */
   static final int EXPIRY = -2;
 
+  /** The entry that deletes all keys. The writes before it still count as contained. */
+  static final int FLUSH = -3;
+
   private String stream;
   private String previous = NO_STREAM;
   private long forkedAt = -1;
@@ -26,6 +29,7 @@ public final class Dataset {
   private int size;
   private long expiringKeys;
   private long expiries;
+  private long flushed;
 
   private Dataset(String stream, long origin, int[] entries, int size) {
     this.stream = stream;
@@ -55,6 +59,7 @@ public final class Dataset {
     Dataset copy = new Dataset(id, from, Arrays.copyOf(entries, Math.max(16, size)), size);
     copy.expiringKeys = expiringKeys;
     copy.expiries = expiries;
+    copy.flushed = flushed;
     return copy;
   }
 
@@ -68,7 +73,7 @@ public final class Dataset {
   }
 
   long keys() {
-    return size - 2 * expiries;
+    return size - 2 * expiries - flushed;
   }
 
   long expiring() {
@@ -113,6 +118,7 @@ public final class Dataset {
     entries[size++] = entry;
     expiringKeys += entry == EXPIRING_KEY ? 1 : 0;
     expiries += entry == EXPIRY ? 1 : 0;
+    flushed += entry == FLUSH ? keys() : 0;
   }
 
   /** Switches to a new replication ID and keeps the current one as the secondary ID. */

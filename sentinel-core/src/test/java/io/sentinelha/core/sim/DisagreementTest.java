@@ -78,6 +78,28 @@ final class DisagreementTest {
   }
 
   @Test
+  void aForcedFailoverInTheEpochOfTheMajoritysIsSuperseded() {
+    SimulatedSupervisor alone = world.supervisor(3);
+    world.isolate(alone);
+    world.isolate(world.data(3));
+    world.network.restore(alone, world.data(3));
+    world.data(1).kill();
+    world.run(4_000);
+    alone.ask(id -> new Event.ForceFailover(id, MASTER), reply -> {});
+    world.run(2_000);
+    assertThat(world.data(3).isMaster()).isTrue();
+    assertThat(alone.master(MASTER).configEpoch())
+        .isEqualTo(world.supervisor(1).master(MASTER).configEpoch());
+
+    world.network.heal();
+
+    world.runUntil(
+        "all follow the majority",
+        () -> world.allAgreeOn(world.data(2)) && world.data(3).isLinked(),
+        20_000);
+  }
+
+  @Test
   void aFailoverIsNoDisagreement() {
     world.data(1).kill();
 

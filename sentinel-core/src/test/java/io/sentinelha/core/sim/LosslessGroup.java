@@ -37,6 +37,31 @@ final class LosslessGroup {
     return new LosslessGroup(SimulationRun.of(7, 3, servers - 1, SETTINGS));
   }
 
+  /** A running group of three Redis servers, set up as by {@code sentinel init}. */
+  static LosslessGroup ofStockServers() {
+    LosslessGroup group = of(3);
+    group.world.servers().forEach(LosslessGroup::makeStock);
+    group.world.runUntil(
+        "all supervisors know the group", group.world::isDiscoveryComplete, 15_000);
+    group.writes.writeUntilAcknowledged(group.server(1));
+    group.world.run(3_000);
+    return group;
+  }
+
+  static void makeStock(SimulatedDataServer server) {
+    server.isAlwaysRedis = true;
+    server.isAppendOnly = true;
+    server.syncsEveryWrite = true;
+    server.startsWithoutRole = true;
+  }
+
+  void writeEverywhere(long millis) {
+    for (long left = millis; left > 0; left -= 100) {
+      world.servers().forEach(writes::write);
+      world.run(100);
+    }
+  }
+
   /** Runs until server 1 leads a view of all servers and has acknowledged a write. */
   LosslessGroup start() {
     world.runUntil("all supervisors know the group", world::isDiscoveryComplete, 15_000);

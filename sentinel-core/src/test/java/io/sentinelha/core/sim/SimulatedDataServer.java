@@ -1,5 +1,6 @@
 package io.sentinelha.core.sim;
 
+import io.sentinelha.core.engine.AofState;
 import io.sentinelha.core.engine.ChannelKind;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
@@ -98,6 +99,8 @@ public final class SimulatedDataServer extends SimulatedHost {
 
   /** It has {@code appendfsync always}. */
   boolean syncsEveryWrite;
+
+  final SimulatedAof aof = new SimulatedAof();
 
   /** It is started with {@code --replicaof 127.0.0.1 0}. */
   boolean startsWithoutRole;
@@ -317,7 +320,7 @@ public final class SimulatedDataServer extends SimulatedHost {
     }
     Dataset before = data;
     switch (with) {
-      case DATA -> {}
+      case DATA -> data = aof.outdatedContent().orElse(data);
       case OLD -> data = file.copy();
       case EMPTY -> data = Dataset.empty(world.newId(), 0);
       case FOREIGN -> data = Dataset.foreign(world.newId());
@@ -327,7 +330,8 @@ public final class SimulatedDataServer extends SimulatedHost {
     } else {
       participant.loseDisk();
     }
-    hasLoaded = data.keys() > 0;
+    hasLoaded = data.keys() > 0 || (syncsEveryWrite && with != StartupData.EMPTY);
+    aof.started(data, with == StartupData.EMPTY);
     expired = 0;
     hasSkippedCommands = false;
     if (isAppendOnly) {
@@ -365,6 +369,7 @@ public final class SimulatedDataServer extends SimulatedHost {
     Dataset before = data;
     participant.changeHistory(() -> data = by);
     hasLoaded = by.keys() > 0;
+    aof.fullSyncEnded(before, world.scheduler.now());
     isFlushed = false;
     replaced(before, SimulationObserver.Discard.RESYNC);
   }
@@ -377,6 +382,7 @@ public final class SimulatedDataServer extends SimulatedHost {
 
   @Override
   protected void died() {
+    aof.advanceTo(world.scheduler.now());
     replication.forget();
     clients.clear();
     isFailingOver = false;
@@ -727,7 +733,10 @@ public final class SimulatedDataServer extends SimulatedHost {
             expired,
             hasLoaded ? KeyStats.Load.DATA : KeyStats.Load.NOTHING,
             isAppendOnly,
-            hasSkippedCommands),
+            hasSkippedCommands,
+            isAlwaysRedis && isAppendOnly
+                ? aof.state(world.scheduler.now(), replica)
+                : AofState.NONE),
         replication.synchronizing(),
         Map.of());
   }

@@ -7,6 +7,7 @@ import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.EngineReply;
 import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.GroupSummary;
 import io.sentinelha.core.engine.LinkId;
 import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.NodeInfo;
@@ -19,6 +20,7 @@ import io.sentinelha.core.hello.HelloAuth;
 import io.sentinelha.core.hello.HelloAuthenticator;
 import io.sentinelha.core.recorder.Recorder;
 import io.sentinelha.core.state.StateDelta;
+import io.sentinelha.quorum.Epoch;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -245,6 +247,24 @@ public final class SimulatedSupervisor extends SimulatedSentinel {
   /** Restarts from its initial configuration, as if the saved state were lost. */
   void restartWithFirstState() {
     restartWith(firstState);
+  }
+
+  /** Restarts on a new disk, with a new id, and with these {@code known-replica} lines. */
+  void restartOnNewDisk(List<Endpoint> replicas) {
+    List<DurableState.Primary> masters =
+        firstState.primaries().stream()
+            .map(
+                first ->
+                    new DurableState.Primary(
+                        first.name(),
+                        first.address(),
+                        Epoch.ZERO,
+                        Epoch.ZERO,
+                        first.settings(),
+                        replicas,
+                        List.of()))
+            .toList();
+    restartWith(new DurableState(world.newId(), Epoch.ZERO, firstState.identity(), masters));
   }
 
   /** Restarts from other files, such as a backup. */
@@ -494,6 +514,18 @@ public final class SimulatedSupervisor extends SimulatedSentinel {
                       tell.masterId(),
                       tell.revision(),
                       reply == EngineReply.OK)));
+    } else if (request instanceof LinkRequest.SendSummary send) {
+      ask(
+          id -> new Event.SummaryReceived(id, send.name(), send.summary()),
+          reply ->
+              from.toClient(
+                  new Event.SummaryAnswered(
+                      from.link(),
+                      attempt,
+                      send.masterId(),
+                      reply instanceof EngineReply.OkWithMessage own
+                          ? GroupSummary.parse(own.text())
+                          : Optional.empty())));
     } else if (request instanceof LinkRequest.TellRole tell) {
       ask(
           id -> new Event.RoleTold(id, tell.name(), tell.record()),

@@ -1,5 +1,6 @@
 package io.sentinelha.core.sim;
 
+import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.sim.SimulatedDataServer.StartupData;
 import java.util.ArrayList;
@@ -23,10 +24,14 @@ final class StockFaults {
 
   private boolean hasLostData;
 
+  /** Whether supervisors lose their state in this run. Servers then restart only one at a time. */
+  private final boolean losesState;
+
   StockFaults(SimulationRun world, AcknowledgedWrites writes) {
     this.world = world;
     this.random = world.newRandom();
     this.writes = writes;
+    this.losesState = world.seed % 4 == 0;
   }
 
   /** Begins one fault, which ends within 8 s. */
@@ -37,9 +42,15 @@ final class StockFaults {
                 && (s.isLinked() || s.replication().goodReplicas(1_000) > 0)
                 && writes.missingOn(s).isEmpty());
     hasLostData &= !recovering.isEmpty();
-    switch (random.nextInt(12)) {
+    switch (random.nextInt(15)) {
       case 0, 1, 2 -> crash(server());
-      case 3 -> crashWithDisks();
+      case 3, 11 -> {
+        if (losesState) {
+          loseState();
+        } else {
+          crashWithDisks();
+        }
+      }
       case 4 -> cut(server(), world.servers());
       case 5 -> cut(server(), world.supervisors());
       case 6 -> cut(any(world.allHosts()), world.allHosts());
@@ -47,6 +58,8 @@ final class StockFaults {
       case 8 -> crashSupervisor(any(world.supervisors()));
       case 9 -> freeze(any(world.allHosts()));
       case 10 -> loseOnlyReplica();
+      case 12 -> world.supervisors().forEach(this::crashSupervisor);
+      case 13 -> any(world.servers()).aof.rewrite(world.scheduler.now());
       default -> switchOver(any(world.supervisors()));
     }
   }
@@ -63,6 +76,13 @@ final class StockFaults {
 
   /** With appendfsync always, any number of servers may restart with their disks. */
   private void crashWithDisks() {
+    SimulatedDataServer master = master();
+    if (master.syncsEveryWrite
+        && master.isMaster()
+        && master.isRunning()
+        && random.nextInt(4) == 0) {
+      master.append(Dataset.FLUSH);
+    }
     for (SimulatedDataServer server : world.servers()) {
       if (server.syncsEveryWrite && !hasLostData && server.isAlive() && random.nextInt(4) > 0) {
         restart(server, StartupData.DATA);
@@ -100,6 +120,36 @@ final class StockFaults {
       stop(supervisor);
       world.scheduler.in(duration(), supervisor::restart);
     }
+  }
+
+  /** The first supervisor keeps its state, but may be out of reach, or have missed a failover. */
+  private void loseState() {
+    List<Endpoint> listed = world.servers().stream().skip(1).map(s -> s.address).toList();
+    for (SimulatedSupervisor supervisor : List.of(world.supervisor(2), world.supervisor(3))) {
+      if (supervisor.isAlive() && random.nextInt(4) > 0) {
+        stop(supervisor);
+        world.scheduler.in(
+            duration(),
+            () -> supervisor.restartOnNewDisk(random.nextBoolean() ? listed : List.of()));
+      }
+    }
+    if (random.nextBoolean()) {
+      crashSupervisor(world.supervisor(1));
+    }
+  }
+
+  /**
+   * A server joins while a supervisor is down, which returns when the master is out of its reach.
+   */
+  void addServerUnseen(Runnable startServer) {
+    SimulatedSupervisor absent = any(world.supervisors());
+    stop(absent);
+    startServer.run();
+    world.runUntil("the others know the new server", world::isDiscoveryComplete, 15_000);
+    world.run(3_000);
+    cut(absent, master(), 8_000);
+    world.scheduler.in(duration(), absent::restart);
+    cut(master(), world.servers().subList(0, 3));
   }
 
   private void stop(SimulatedHost host) {

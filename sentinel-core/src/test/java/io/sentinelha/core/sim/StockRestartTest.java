@@ -59,13 +59,6 @@ final class StockRestartTest {
         .kind();
   }
 
-  private void writeEverywhere(long millis) {
-    for (long left = millis; left > 0; left -= 100) {
-      world.servers().forEach(group.writes::write);
-      world.run(100);
-    }
-  }
-
   private static void restart(SimulatedDataServer server, StartupData with) {
     server.kill();
     server.restart(with);
@@ -220,12 +213,12 @@ final class StockRestartTest {
     world.isolate(first);
     SimulatedSupervisor leader = group.awaitEvent("+selected-slave");
     world.supervisors().stream().filter(peer -> peer != leader).forEach(world::isolate);
-    writeEverywhere(15_000);
+    group.writeEverywhere(15_000);
     leader.powerOff();
     world.supervisors().forEach(supervisor -> world.network.restore(supervisor, first));
     world.run(10_000);
     world.network.heal();
-    writeEverywhere(15_000);
+    group.writeEverywhere(15_000);
 
     group.assertRecovers();
   }
@@ -270,7 +263,7 @@ final class StockRestartTest {
       world.network.cut(supervisor, first);
       world.network.cut(supervisor, third);
     }
-    writeEverywhere(10_000);
+    group.writeEverywhere(10_000);
 
     group.assertRecovers();
   }

@@ -26,6 +26,7 @@ public final class StockRun implements SimulationObserver {
 
   private final SimulationRun world;
   private final SplittableRandom random;
+  private final LosslessGroup group;
   private final AcknowledgedWrites writes;
   private final StockFaults faults;
   private long faultsUntil;
@@ -36,18 +37,22 @@ public final class StockRun implements SimulationObserver {
       world.journal.writeLines();
     }
     random = world.newRandom();
-    writes = new LosslessGroup(world).writes;
+    group = new LosslessGroup(world);
+    writes = group.writes;
     faults = new StockFaults(world, writes);
-    for (SimulatedDataServer server : world.servers()) {
-      server.isAlwaysRedis = true;
-      server.startsWithoutRole = true;
-      server.isAppendOnly = seed % 3 != 0;
-      server.syncsEveryWrite = seed % 3 == 1;
-    }
+    world.servers().forEach(this::configure);
     world.network.latencyUpTo(2 + random.nextInt(10));
     world.setMaxDiskLatency(2 + random.nextInt(40));
     world.configureReplication(
         6_000, 1 + random.nextInt(2_000), random.nextInt(4) == 0 ? 10 : 1_000);
+  }
+
+  private void configure(SimulatedDataServer server) {
+    server.isAlwaysRedis = true;
+    server.startsWithoutRole = true;
+    server.isAppendOnly = world.seed % 3 != 0;
+    server.syncsEveryWrite = world.seed % 3 == 1;
+    server.aof.rewriteMillis = server.isAppendOnly ? random.nextInt(6_000) : 0;
   }
 
   public static void main(String[] args) throws IOException, InterruptedException {
@@ -99,6 +104,9 @@ public final class StockRun implements SimulationObserver {
     keepWriting();
     world.runUntil("all supervisors know the group", world::isDiscoveryComplete, 15_000);
     world.run(2_000);
+    if (world.seed % 8 == 1) {
+      faults.addServerUnseen(() -> configure(group.addServer()));
+    }
     faultsUntil = world.scheduler.now() + FAULT_MILLIS;
     while (world.scheduler.now() < faultsUntil) {
       faults.next();

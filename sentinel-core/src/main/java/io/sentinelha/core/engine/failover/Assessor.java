@@ -60,7 +60,21 @@ public record Assessor(EngineContext ctx, MonitoredMaster master) {
   }
 
   private Optional<DataNode> best(SelectionContext c) {
-    return ReplicaSelection.best(c.replicas(), c).flatMap(best -> master.replica(best.address()));
+    return bestWithCompleteFile(c)
+        .or(() -> ReplicaSelection.best(c.replicas(), c))
+        .flatMap(best -> master.replica(best.address()));
+  }
+
+  /** StockFilesTest.aSwitchoverPassesOverAnIncompleteFile */
+  private Optional<NodeSnapshot> bestWithCompleteFile(SelectionContext c) {
+    if (c.occasion() != Occasion.PLANNED || Fencing.of(master) != Fencing.REDIS) {
+      return Optional.empty();
+    }
+    return ReplicaSelection.best(
+        c.replicas().stream()
+            .filter(r -> master.replica(r.address()).filter(n -> n.file.awaitsRewrite()).isEmpty())
+            .toList(),
+        c);
   }
 
   private Occasion occasion(boolean isForced) {

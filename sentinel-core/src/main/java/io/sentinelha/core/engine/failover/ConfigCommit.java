@@ -19,6 +19,7 @@ record ConfigCommit(EngineContext ctx, MonitoredMaster master) {
   void begin() {
     if (Fencing.of(master) == Fencing.REDIS) {
       master.stock.pendingCommit = Optional.of(new PendingCommit(master.configEpoch, ctx.now));
+      new MasterTrust(ctx, master).vouch(true);
       new RedisWitnesses(master).masterReported();
     }
   }

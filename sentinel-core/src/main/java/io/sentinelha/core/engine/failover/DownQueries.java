@@ -28,6 +28,7 @@ public record DownQueries(EngineContext ctx, MonitoredMaster master) {
       if (peerState.beginQuery(ctx, period, query)) {
         if (query.candidate().isPresent()) {
           master.observer.voteRequested(peerState.peer, query.epoch());
+          new GroupSummaries(ctx, master).beforeVoteRequest(peerState);
           if (new GroupMemory(master).dependsOnPeers()) {
             // Replies keep their order, so the voter's view arrives before its vote.
             peerState.peer.link.send(new LinkRequest.Info(), Map.of());

@@ -1,9 +1,11 @@
 package io.sentinelha.core.engine.failover;
 
 import io.sentinelha.core.engine.EventName;
+import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover.Selecting;
+import io.sentinelha.core.engine.model.LastInfo;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.SelectionContext;
 import java.util.List;
@@ -72,9 +74,29 @@ final class FencedSelectionStrategy extends RedisSelectionStrategy {
           .abort(EventName.ABORT_MASTER_TIMEOUT, "the master went down during its re-election");
       master.electionTimer.blocked();
       ctx.wakeAt(ctx.now);
-    } else {
+    } else if (master.replicas().isEmpty() || MasterTrust.isCertain(master)) {
       super.keep(stage);
+    } else if (!master.awaitsPeer(peer -> !peer.summary.isPending())) {
+      doubtMaster(stage);
     }
+  }
+
+  /**
+   * The master may have been replaced, so no server may copy it. If replicas follow it, the
+   * supervisors will vouch for it soon. Otherwise it confirms nothing anyway, and its fence starts
+   * a failover, which compares the servers.
+   */
+  private void doubtMaster(Selecting stage) {
+    LastInfo info = master.node().info();
+    boolean isFollowed =
+        !info.synchronizing().isEmpty() || (!info.attached().isEmpty() && info.goodReplicas() != 0);
+    if (!isFollowed) {
+      fences.fence(master.node(), stage);
+    }
+    new FailoverAbort(ctx, master)
+        .abort(
+            EventName.ABORT_UNSAFE,
+            "too few supervisors have kept their state to rule out that the master was replaced");
   }
 
   private void replaceWithoutQuorum(Selecting stage) {
@@ -108,6 +130,16 @@ final class FencedSelectionStrategy extends RedisSelectionStrategy {
   /** The master's pause is no fence, because it expires. */
   @Override
   public void switchTo(Selecting stage, DataNode target) {
+    if (target.file.awaitsRewrite()) {
+      // Writes are paused, so only a short rewrite is awaited.
+      if (ctx.isDue(stage.since() + Timings.WATCH_POLL)) {
+        new FailoverAbort(ctx, master)
+            .abortAsUnsafe(
+                ctx.announced(target.address)
+                    + " has yet to rewrite its append-only file: try again when that has ended");
+      }
+      return;
+    }
     List<DataNode> servers = toFenceFor(target);
     RedisQuorum quorum = fence(servers, stage);
     if (quorum.allows(target)) {

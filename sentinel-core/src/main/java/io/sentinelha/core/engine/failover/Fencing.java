@@ -54,6 +54,14 @@ public enum Fencing {
             && master.replicas().stream().anyMatch(Fencing::hasPromised));
   }
 
+  /** Unlike {@link #REDIS}, this is false while no server has reported. */
+  static boolean hasStockServers(MonitoredMaster master) {
+    return master.settings().isLossless()
+        && of(master) == REDIS
+        && master.nodes().stream()
+            .anyMatch(n -> n.info().receivedAt() != EngineTime.NEVER && !n.info().isLoading());
+  }
+
   static boolean hasPromised(DataNode node) {
     return node.info().report().filter(report -> !report.promised().equals(Term.NONE)).isPresent();
   }

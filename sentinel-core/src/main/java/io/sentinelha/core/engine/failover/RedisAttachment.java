@@ -41,7 +41,7 @@ public record RedisAttachment(EngineContext ctx, MonitoredMaster master) {
     if (isWorking && commit.isAccepted()) {
       master.replicas().stream().filter(this::isAstray).forEach(this::attach);
       commit.end();
-    } else if (commit.isPending() || !isAnyLeftBehind()) {
+    } else if (commit.isPending() || !(isAnyLeftBehind() || new EpochTie(ctx, master).exists())) {
       master.electionTimer.cancel();
     } else if (isWorking && new Candidacy(ctx, master).isDue(0)) {
       new MasterReelection(ctx, master).start();

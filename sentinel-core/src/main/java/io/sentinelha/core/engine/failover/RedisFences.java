@@ -56,13 +56,14 @@ record RedisFences(EngineContext ctx, MonitoredMaster master) {
   }
 
   /**
-   * Any other node in the master role lost its quorum of replicas in an earlier failover, or never
-   * had one.
+   * If the master is certain, any other node in its role lost its quorum of replicas in an earlier
+   * failover, or never had one.
    */
   private boolean needsFence(DataNode node) {
     // REPLICAOF would end a bundled replica's refusal, which protects its data.
     boolean refusesMaster = node.info().masterLostWrites() || node.info().refusesEmptyMaster();
-    return node == master.node() || (node.role.reported == Role.REPLICA && !refusesMaster);
+    boolean mayConfirm = node.role.reported == Role.REPLICA || !MasterTrust.isCertain(master);
+    return node == master.node() || (mayConfirm && !refusesMaster);
   }
 
   /**

@@ -31,7 +31,8 @@ record RedisQuorum(MonitoredMaster master, List<DataNode> stopped) {
     List<DataNode> covered =
         witnesses.stream().filter(other -> ranks.covers(candidate, other)).toList();
     // Every write is on the master, so as a witness it needs no second one.
-    if (covered.size() >= needed(master) || covered.contains(master.node())) {
+    if (covered.size() >= needed(master)
+        || (covered.contains(master.node()) && MasterTrust.isCertain(master))) {
       return true;
     }
     return hasAllServers()
@@ -40,6 +41,7 @@ record RedisQuorum(MonitoredMaster master, List<DataNode> stopped) {
             .source(stopped)
             .filter(source -> RedisRanks.hasAllOf(candidate, source))
             .filter(source -> !isContested(source))
+            .filter(source -> !new RedisRecovery(master).mayHaveDeletedKeysOf(source))
             .isPresent();
   }
 
@@ -47,25 +49,39 @@ record RedisQuorum(MonitoredMaster master, List<DataNode> stopped) {
   boolean allowsMastersFile() {
     return hasAllServers()
         && knowsServers()
+        && MasterTrust.isCertain(master)
         && new RedisRecovery(master).hasCompleteFile(master.node());
   }
 
   /**
    * A former master's greater offset may consist of unconfirmed writes, while a replica has later
-   * ones.
+   * ones. If the master is not certain, any server may have those.
    */
   private boolean isContested(DataNode source) {
+    boolean isCertain = MasterTrust.isCertain(master);
     return source.data().history().isPresent()
-        && source != master.node()
+        && (source != master.node() || !isCertain)
         && stopped.stream()
+            .filter(n -> n.data().history().isPresent())
             .filter(
-                n -> n.info().linkedUntil() != EngineTime.NEVER && n.data().history().isPresent())
+                n ->
+                    n.info().linkedUntil() != EngineTime.NEVER
+                        || (!isCertain && n.data().offset() > 0))
             .anyMatch(n -> !new RedisRanks(master).covers(source, n));
   }
 
-  /** A supervisor on a rebuilt machine would otherwise take a part of the group for all of it. */
+  /**
+   * A supervisor on a rebuilt machine would otherwise take a part of the group for all of it. That
+   * two servers with data are the whole group needs a supervisor that vouches.
+   */
   private boolean knowsServers() {
-    return master.stock.hasReplicaList && !master.replicas().isEmpty();
+    boolean mayLackThird =
+        master.replicas().size() == 1
+            && !master.stock.vouches
+            && master.peerStates().stream()
+                .noneMatch(o -> o.summary.hasVouchedSince(EngineTime.NEVER))
+            && master.nodes().stream().anyMatch(n -> n.data().hasKeys());
+    return master.stock.hasReplicaList && !master.replicas().isEmpty() && !mayLackThird;
   }
 
   private boolean hasAllServers() {
@@ -82,13 +98,19 @@ record RedisQuorum(MonitoredMaster master, List<DataNode> stopped) {
       return "this supervisor has never seen the master's replicas, so another one must lead";
     }
     List<DataNode> complete = stopped.stream().filter(this::allows).toList();
+    List<DataNode> rewriting = complete.stream().filter(n -> n.file.awaitsRewrite()).toList();
+    if (!rewriting.isEmpty()) {
+      return "the group waits for the rewrite of the append-only file on " + listed(ctx, rewriting);
+    }
     if (!complete.isEmpty()) {
       return "only "
           + listed(ctx, complete)
           + " is known to have every acknowledged write, and may not be promoted";
     }
     if (hasAllServers()) {
-      return "the replication IDs do not show which server has every acknowledged write";
+      return stopped.stream().anyMatch(new RedisRecovery(master)::mayHaveDeletedKeysOf)
+          ? "the master's file has no keys, and does not show whether they were deleted or its disk is new"
+          : "the replication IDs do not show which server has every acknowledged write";
     }
     List<DataNode> missing = master.nodes().stream().filter(n -> !stopped.contains(n)).toList();
     List<DataNode> restarted = stopped.stream().filter(n -> !witnesses().contains(n)).toList();

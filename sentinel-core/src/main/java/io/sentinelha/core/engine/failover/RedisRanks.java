@@ -1,5 +1,6 @@
 package io.sentinelha.core.engine.failover;
 
+import io.sentinelha.core.engine.MasterLineage;
 import io.sentinelha.core.engine.NodeData;
 import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.model.DataNode;
@@ -17,7 +18,12 @@ record RedisRanks(MonitoredMaster master) {
   boolean covers(DataNode one, DataNode other) {
     return hasAllOf(one, other)
         || hasOvertaken(one, other)
-        || isFurtherInMastersHistory(one, other);
+        || isFurtherInMastersHistory(one, other)
+        || master
+            .stock
+            .lineage
+            .filter(lineage -> isFurtherInLineage(lineage, one, other))
+            .isPresent();
   }
 
   static boolean hasAllOf(DataNode one, DataNode other) {
@@ -35,13 +41,37 @@ record RedisRanks(MonitoredMaster master) {
   }
 
   private boolean isFurtherInMastersHistory(DataNode one, DataNode other) {
-    if (master.topology.hasLostData()) {
+    if (master.topology.hasLostData() && MasterTrust.isCertain(master)) {
       return isFurtherIn(master.node().restartTracker.before(), one, other);
     }
     return lastReport()
         .or(() -> master.stock.lastReport.filter(last -> spans(last.data(), one, other)))
         .filter(last -> !mayHaveLaterHistory(other, last) && isFurtherIn(last.data(), one, other))
         .isPresent();
+  }
+
+  /** The same for a master that this supervisor has not seen since its own start. */
+  private boolean isFurtherInLineage(MasterLineage lineage, DataNode one, DataNode other) {
+    NodeData start = lineage.data();
+    boolean isLatest =
+        lineage.epoch() == master.configEpoch.value() && MasterTrust.isCertain(master);
+    boolean mayBeLater =
+        (other == master.node() || other.info().linkedUntil() != EngineTime.NEVER)
+            && other
+                .data()
+                .history()
+                .filter(own -> !start.hasId(own.id()) && !lineage.earlier().contains(own.id()))
+                .isPresent();
+    boolean isEarlier =
+        other.data().continuesIn(start)
+            || other
+                .data()
+                .history()
+                .filter(own -> lineage.earlier().contains(own.id()))
+                .isPresent();
+    return (isLatest || (lineage.wasFollowed() && isEarlier) || spans(start, one, other))
+        && !mayBeLater
+        && isFurtherIn(start, one, other);
   }
 
   /**
@@ -70,6 +100,7 @@ record RedisRanks(MonitoredMaster master) {
   }
 
   Optional<MasterReport> lastReport() {
-    return master.stock.lastReport.filter(last -> last.epoch().equals(master.configEpoch));
+    return master.stock.lastReport.filter(
+        last -> last.epoch().equals(master.configEpoch) && MasterTrust.isCertain(master));
   }
 }

@@ -1,5 +1,6 @@
 package io.sentinelha.core.engine.failover;
 
+import io.sentinelha.core.engine.AofState;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MasterReport;
 import io.sentinelha.core.engine.model.MonitoredMaster;
@@ -20,7 +21,7 @@ record RedisRecovery(MonitoredMaster master) {
     Optional<DataNode> furthest = furthest(usable.stream().filter(this::hasPosition).toList());
     Optional<DataNode> fromFile =
         usable.stream()
-            .filter(n -> !hasPosition(n) && n.data().hasKeys())
+            .filter(n -> !hasPosition(n) && (n.data().hasKeys() || hasCompleteFile(n)))
             .max(
                 Comparator.<DataNode, Boolean>comparing(n -> n == master.node())
                     .thenComparingLong(RedisRecovery::keys));
@@ -36,9 +37,33 @@ record RedisRecovery(MonitoredMaster master) {
   boolean hasCompleteFile(DataNode node) {
     return node == master.node()
         && node.data().stats().isAppendOnly()
-        && node.witness.syncsEveryWrite
-        && node.data().hasKeys()
+        && node.file.syncsEveryWrite
+        && (node.data().hasKeys() || content(node) == AofState.Content.WRITES)
         && !master.topology.hasLostData();
+  }
+
+  /**
+   * Whether the master may have deleted the keys of this source, and then rewritten its file. A new
+   * disk looks the same from its second start on, so either choice could lose writes.
+   */
+  boolean mayHaveDeletedKeysOf(DataNode source) {
+    DataNode node = master.node();
+    return node.file.syncsEveryWrite
+        && node.data().isEmpty()
+        && content(node) == AofState.Content.BASE_ONLY
+        && source.data().hasKeys()
+        && !hasEveryConfirmedWrite(source);
+  }
+
+  private static AofState.Content content(DataNode node) {
+    return node.data().stats().aof().content();
+  }
+
+  private boolean hasEveryConfirmedWrite(DataNode node) {
+    return new RedisRanks(master)
+        .lastReport()
+        .filter(last -> wasConfirmedOnlyByWitnesses(last) && isCurrent(node, last))
+        .isPresent();
   }
 
   private boolean hasPosition(DataNode node) {
@@ -58,7 +83,7 @@ record RedisRecovery(MonitoredMaster master) {
 
   private boolean isBetterThanFile(DataNode node, DataNode fromFile) {
     Optional<MasterReport> last = new RedisRanks(master).lastReport();
-    if (last.filter(this::wasConfirmedOnlyByWitnesses).isPresent() && isCurrent(node, last.get())) {
+    if (hasEveryConfirmedWrite(node)) {
       return true;
     }
     return !hasCompleteFile(fromFile)

@@ -41,16 +41,18 @@ public record RedisSuccession(EngineContext ctx, MonitoredMaster master) {
     return isIntact && !isNeeded ? replicas : all;
   }
 
-  /** It may be the master itself, after its restart. */
+  /**
+   * It may be the master itself, after its restart. If all servers crash, the group goes on from
+   * the master's file, so a replica is promoted only when its own is complete.
+   */
   Optional<DataNode> choose(RedisQuorum quorum) {
-    DataNode former = master.node();
-    return bestReplica(quorum::allows)
-        .or(
-            () ->
-                Optional.of(former)
-                    .filter(
-                        n ->
-                            n.link.canSend(1) && (quorum.allows(n) || quorum.allowsMastersFile())));
+    return bestReplica(n -> quorum.allows(n) && !n.file.awaitsRewrite())
+        .or(() -> Optional.of(master.node()).filter(n -> n.link.canSend(1) && mayResume(quorum)));
+  }
+
+  private boolean mayResume(RedisQuorum quorum) {
+    return quorum.allows(master.node())
+        || (quorum.allowsMastersFile() && bestReplica(quorum::allows).isEmpty());
   }
 
   /** The quorum's proof overrides doubts about a replica's data, but not its priority or zone. */
@@ -68,6 +70,7 @@ public record RedisSuccession(EngineContext ctx, MonitoredMaster master) {
   /** The choice for an operator who will not wait for the missing servers. */
   Optional<DataNode> chooseByForce(RedisQuorum quorum) {
     return choose(quorum)
+        .or(() -> bestReplica(quorum::allows))
         .or(
             () ->
                 new RedisRecovery(master)

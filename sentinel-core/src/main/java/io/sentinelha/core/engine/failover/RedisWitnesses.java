@@ -1,6 +1,9 @@
 package io.sentinelha.core.engine.failover;
 
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.History;
+import io.sentinelha.core.engine.LinkRequest;
+import io.sentinelha.core.engine.MasterLineage;
 import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.LastInfo;
@@ -22,6 +25,9 @@ public record RedisWitnesses(MonitoredMaster master) {
       return;
     }
     node.witness.compare(node.info());
+    if (node.file.awaitsRewrite() && Fencing.of(master) == Fencing.REDIS && node.link.canSend(1)) {
+      node.send(new LinkRequest.ReadFsync());
+    }
     if (!node.info().runId().equals(before.runId()) && Fencing.of(master) == Fencing.REDIS) {
       master.current().scheduleInfo(); // It shows how far the new process must catch up.
     }
@@ -54,6 +60,18 @@ public record RedisWitnesses(MonitoredMaster master) {
             .toList();
     master.stock.lastReport =
         Optional.of(new MasterReport(master.configEpoch, info.receivedAt(), node.data(), absent));
+    if (master.stock.vouches) {
+      saveLineage(node.data().history().orElseThrow(), !info.attached().isEmpty());
+    }
+  }
+
+  private void saveLineage(History history, boolean isFollowed) {
+    Optional<MasterLineage> lineage =
+        MasterLineage.of(master.configEpoch.value(), history, isFollowed, master.stock.lineage);
+    if (!lineage.equals(master.stock.lineage)) {
+      master.stock.lineage = lineage;
+      master.changed();
+    }
   }
 
   boolean isWitness(DataNode node) {
@@ -65,7 +83,7 @@ public record RedisWitnesses(MonitoredMaster master) {
     boolean isAppendOnly = node.data().stats().isAppendOnly();
     boolean hadFullSync = isAppendOnly && info.linkedUntil() != EngineTime.NEVER;
     boolean isFormerMaster =
-        node != master.node()
+        (node != master.node() || (node.isFenced() && !MasterTrust.isCertain(master)))
             && !node.witness.hasRestarted()
             && (isAppendOnly || !info.isReplica());
     return node.witness.hasCaughtUp() || hadFullSync || isFormerMaster || hasForkedSinceStart(node);

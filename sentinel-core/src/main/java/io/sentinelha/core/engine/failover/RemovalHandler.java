@@ -116,8 +116,7 @@ public record RemovalHandler(EngineContext ctx, MonitoredMaster master) {
   }
 
   private Removal stamped(Event.RemoveNode command, String subject) {
-    long last = master.removals.all().stream().mapToLong(Removal::stamp).max().orElse(0);
-    long stamp = Math.min(Removal.MAX_STAMP, Math.max(last + 1, command.wall()));
+    long stamp = master.removals.nextStamp(command.wall());
     return new Removal(command.kind(), subject, stamp, State.REMOVED);
   }
 

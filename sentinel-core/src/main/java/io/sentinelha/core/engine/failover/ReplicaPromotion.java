@@ -184,6 +184,9 @@ public record ReplicaPromotion(EngineContext ctx, MonitoredMaster master) {
 
   /** Whether the chosen replica went down or has timed out. */
   private boolean isLost(DataNode chosen, long since) {
+    if (chosen == master.node() && chosen.isFenced() && chosen.link.isOpen() && master.answers()) {
+      return isLate(since); // It is marked as down only because it has no role.
+    }
     return isLate(since) || (chosen.isDown() && chosen.link.isSilent());
   }
 

@@ -84,7 +84,7 @@ record NodeEvents(
       e.guard().ifPresent(guard -> new GuardEnforcer(ctx, master).read(node, guard));
       master.scheduleEvaluation();
     } else if (event instanceof Event.FsyncRead e) {
-      e.isAlways().ifPresent(isAlways -> node.witness.syncsEveryWrite = isAlways);
+      e.isAlways().ifPresent(isAlways -> node.file.syncsEveryWrite = isAlways);
     } else if (event instanceof Event.RoleChangeAnswered e) {
       node.task.answeredAt = ctx.now;
       e.error().ifPresent(why -> new ReplicaPromotion(ctx, master).refused(node, why));

@@ -18,6 +18,7 @@ import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.failover.ChangedLine;
 import io.sentinelha.core.engine.failover.FailoverAbort;
 import io.sentinelha.core.engine.failover.FailoverPauses;
+import io.sentinelha.core.engine.failover.GroupSummaries;
 import io.sentinelha.core.engine.failover.LeaderElection;
 import io.sentinelha.core.engine.failover.ProxyCoordinator;
 import io.sentinelha.core.engine.failover.RemovalHandler;
@@ -65,6 +66,8 @@ record OperatorCommands(EngineContext ctx, MasterRegistry registry) {
       find(e.requestId(), e.name()).ifPresent(m -> new RemovalHandler(ctx, m).execute(e));
     } else if (event instanceof Event.RemovalsTold e) {
       find(e.requestId(), e.name()).ifPresent(m -> new RemovalTracker(ctx, m).merge(e));
+    } else if (event instanceof Event.SummaryReceived e) {
+      find(e.requestId(), e.name()).ifPresent(m -> new GroupSummaries(ctx, m).received(e));
     } else if (event instanceof Event.ChangeGroupRole e) {
       findIdle(e.requestId(), e.name()).ifPresent(m -> new ModeChange(ctx, m).begin(e));
     } else if (event instanceof Event.ConsentGiven e) {

@@ -4,6 +4,7 @@ import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.failover.GroupMemory;
+import io.sentinelha.core.engine.failover.GroupSummaries;
 import io.sentinelha.core.engine.failover.VoteHandler;
 import io.sentinelha.core.engine.model.MasterRegistry;
 import io.sentinelha.core.engine.model.MonitoredMaster;
@@ -44,6 +45,7 @@ record PeerEvents(EngineContext ctx, MasterRegistry registry, PeerSupervisor pee
       }
     } else if (event instanceof Event.InfoAnswered e) {
       peer.isSentinelHa = e.info().map(NodeInfo::isOurKind).orElse(false);
+      peer.isRedisSentinel = !peer.isSentinelHa;
       peer.hasNoMemberList = e.info().filter(info -> !info.isInCluster()).isPresent();
       peer.abstains = e.info().map(NodeInfo::abstains).orElse(false);
       peer.zone = e.info().map(NodeInfo::zone).orElse(peer.zone);
@@ -69,6 +71,8 @@ record PeerEvents(EngineContext ctx, MasterRegistry registry, PeerSupervisor pee
       new VoteHandler(ctx, registry).answered(master, state, e);
     } else if (event instanceof Event.RoleAnswered e) {
       new ModeRecords(ctx, master).answered(state, e);
+    } else if (event instanceof Event.SummaryAnswered e) {
+      new GroupSummaries(ctx, master).answered(state, e.summary());
     } else if (event instanceof Event.IsDownFailed) {
       state.queryEnded();
     } else if (event instanceof Event.FailoversPaused e && e.accepted()) {

@@ -5,13 +5,16 @@ import io.sentinelha.core.engine.context.TimerQueue.Schedulable;
 import io.sentinelha.core.engine.failover.ChangedLine;
 import io.sentinelha.core.engine.failover.DownQueries;
 import io.sentinelha.core.engine.failover.ElectionTrigger;
+import io.sentinelha.core.engine.failover.EpochTie;
 import io.sentinelha.core.engine.failover.Failback;
 import io.sentinelha.core.engine.failover.FailoverAbort;
 import io.sentinelha.core.engine.failover.FailoverPauses;
 import io.sentinelha.core.engine.failover.FailoverStages;
+import io.sentinelha.core.engine.failover.GroupSummaries;
 import io.sentinelha.core.engine.failover.IsolatedMaster;
 import io.sentinelha.core.engine.failover.LeaderElection;
 import io.sentinelha.core.engine.failover.LosslessMaintenance;
+import io.sentinelha.core.engine.failover.MasterTrust;
 import io.sentinelha.core.engine.failover.ProxyCoordinator;
 import io.sentinelha.core.engine.failover.RedisAttachment;
 import io.sentinelha.core.engine.failover.RemovalHandler;
@@ -50,6 +53,7 @@ record RuleRunner(EngineContext ctx, MasterRegistry registry) {
     new RemovalTracker(ctx, master).run(registry);
     new RemovalHandler(ctx, master).run();
     new ReleasedNodes(ctx, master).run();
+    new MasterTrust(ctx, master).run();
     new ChangedLine(ctx, master).run();
     new FailoverPauses(ctx, master).run();
     new LineageWatch(ctx, master).run();
@@ -63,6 +67,7 @@ record RuleRunner(EngineContext ctx, MasterRegistry registry) {
       new WritePause(ctx, master).run();
       new LosslessMaintenance(ctx, master).run();
       new RedisAttachment(ctx, master).run();
+      new EpochTie(ctx, master).run();
       new Failback(ctx, master).run();
       new ModeChange(ctx, master).run();
       new ElectionTrigger(ctx, master).run();
@@ -76,6 +81,7 @@ record RuleRunner(EngineContext ctx, MasterRegistry registry) {
       new DownQueries(ctx, master).run();
     }
     new ProxyCoordinator(ctx, master).afterFailover();
+    new GroupSummaries(ctx, master).run();
     // Last, because the rules above may have made an INFO or a hello due.
     new Heartbeats(ctx, registry.nodes()).run(master);
   }

@@ -32,6 +32,7 @@ public final class DataNode {
   public final NodeHealth health = new NodeHealth();
   public final NodeTask task = new NodeTask();
   public final WitnessState witness = new WitnessState();
+  public final FileState file = new FileState();
   public final GuardPoll guardPoll = new GuardPoll();
   public final StaleMasterPause pause = new StaleMasterPause();
   public final HelloSchedule hello = new HelloSchedule();
@@ -245,7 +246,9 @@ public final class DataNode {
       task.refusedPromotion = false;
       aliases.clear();
       witness.processSeen(!before.runId().isEmpty(), ctx.now);
+      file.processSeen();
     }
+    file.reported(reply.keyStats().aof());
     if (!info.replicatesFrom().equals(before.replicatesFrom())) {
       role.followsSince = info.receivedAt();
     }

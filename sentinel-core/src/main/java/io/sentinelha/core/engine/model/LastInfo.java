@@ -119,6 +119,7 @@ public record LastInfo(
       UnaryOperator<Endpoint> canonical,
       Endpoint groupMaster,
       LastInfo ofMaster,
+      boolean isLossless,
       long now) {
     Optional<Endpoint> master = reply.primary().map(canonical).or(() -> replicatesFrom);
     boolean isMaster = reply.role().equals(Optional.of(Role.PRIMARY));
@@ -131,6 +132,7 @@ public record LastInfo(
             && reply.keys().orElse(0) > 0;
     boolean isSameProcess = reply.runId().orElse(runId).equals(runId);
     long promoted = isReplica ? now : promotedAt;
+    NodeData updated = data.updatedBy(reply, isSameProcess);
     return new LastInfo(
         now,
         reply.runId().orElse(runId),
@@ -159,7 +161,7 @@ public record LastInfo(
         reply.keys().isPresent() ? reply.keys() : keys,
         reply.isFailingOver(),
         reply.role().equals(Optional.of(Role.REPLICA)),
-        data.updatedBy(reply, isSameProcess),
+        isLossless && reply.linkDownSeconds() < 0 ? updated.trustingFile() : updated,
         isMaster && isSameProcess ? promoted : EngineTime.NEVER,
         reply.synchronizing().stream().map(canonical).toList());
   }

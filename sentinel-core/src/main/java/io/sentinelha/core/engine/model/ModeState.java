@@ -1,6 +1,7 @@
 package io.sentinelha.core.engine.model;
 
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.GroupSummary;
 import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.NodeData;
 import io.sentinelha.core.engine.SavedRole;
@@ -56,7 +57,7 @@ public final class ModeState {
   ModeState(SavedRole saved) {
     this.record = saved.record();
     this.received = ReceivedLog.restored(saved.received());
-    this.marks = saved.marks();
+    this.marks = saved.marks().without(GroupSummary.MARKS);
   }
 
   public boolean takesWrites() {

@@ -227,11 +227,15 @@ public final class MonitoredMaster extends Schedulable {
    * Whether this supervisor and the peers that satisfy a condition are a majority of the voters.
    */
   public boolean hasMajority(Predicate<PeerState> condition) {
+    return hasMajority(true, condition);
+  }
+
+  public boolean hasMajority(boolean countsItself, Predicate<PeerState> condition) {
     long peers =
         peerStates.values().stream()
             .filter(o -> ctx.isVoter(o.peer.runId) && condition.test(o))
             .count();
-    return (ctx.isVoter(ctx.myId) ? 1 : 0) + peers >= Ballot.majority(voters());
+    return (countsItself && ctx.isVoter(ctx.myId) ? 1 : 0) + peers >= Ballot.majority(voters());
   }
 
   /** Whether a Sentinel HA peer that is up has yet to confirm something. */
@@ -369,7 +373,7 @@ public final class MonitoredMaster extends Schedulable {
   }
 
   /** Schedules a low-priority save, for which nothing waits. */
-  private void changed() {
+  public void changed() {
     durable = Optional.empty();
     ctx.durability.changeLowPriority();
   }
@@ -512,7 +516,7 @@ public final class MonitoredMaster extends Schedulable {
         pause.durable(),
         removals.all(),
         rememberedView,
-        mode.saved());
+        stock.savedWith(mode.saved()));
   }
 
   /** Throws if the state between two steps is impossible. */

@@ -48,6 +48,7 @@ public final class PeerState {
   public final PeerDelivery pause = new PeerDelivery();
   public final PeerDelivery removals = new PeerDelivery();
   public final ModeExchange mode = new ModeExchange();
+  public final SummaryExchange summary = new SummaryExchange();
 
   PeerState(PeerSupervisor peer, long discoveredAt) {
     this.peer = peer;
@@ -176,6 +177,7 @@ public final class PeerState {
     pause.connectionRenewed();
     removals.connectionRenewed();
     mode.connectionRenewed();
+    summary.connectionRenewed();
   }
 
   /** Discards the answers about the former master. */

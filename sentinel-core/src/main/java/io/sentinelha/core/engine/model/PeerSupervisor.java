@@ -25,6 +25,9 @@ public final class PeerSupervisor extends Schedulable {
   /** Whether it runs Sentinel HA; otherwise it follows Redis Sentinel's rules. */
   public boolean isSentinelHa;
 
+  /** Whether it has answered INFO without naming Sentinel HA. */
+  public boolean isRedisSentinel;
+
   /** Whether it reports no member list, and so votes for any candidate. */
   public boolean hasNoMemberList;
 

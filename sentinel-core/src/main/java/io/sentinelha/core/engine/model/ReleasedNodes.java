@@ -1,6 +1,7 @@
 package io.sentinelha.core.engine.model;
 
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.Removal;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.context.EngineContext;
@@ -83,9 +84,23 @@ public record ReleasedNodes(EngineContext ctx, MonitoredMaster master) {
         replica.releasedAt = EngineTime.NEVER;
         master.scheduleSave();
       } else {
-        master.removeReplica(replica);
+        forget(replica);
       }
     }
+  }
+
+  /** Supervisors exchange a replica set, so without a record a peer would bring the node back. */
+  private void forget(DataNode replica) {
+    if (isReplicaSet()) {
+      master.removals.merge(
+          new Removal(
+              Removal.Kind.REPLICA,
+              ctx.announced(replica.address).toString(),
+              master.removals.nextStamp(0),
+              Removal.State.REMOVED));
+      ctx.wakeAt(ctx.now);
+    }
+    master.removeReplica(replica);
   }
 
   /**

@@ -30,6 +30,12 @@ public final class RemovalLog {
     return revision;
   }
 
+  /** The stamp for a new record: above all known ones, and not before this time. */
+  public long nextStamp(long wall) {
+    long last = records.stream().mapToLong(Removal::stamp).max().orElse(0);
+    return Math.min(Removal.MAX_STAMP, Math.max(last + 1, wall));
+  }
+
   public Optional<Removal> find(Removal.Kind kind, String subject) {
     return records.stream().filter(r -> r.isAbout(kind, subject)).findFirst();
   }

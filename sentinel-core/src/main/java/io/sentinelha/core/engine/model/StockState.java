@@ -1,8 +1,15 @@
 package io.sentinelha.core.engine.model;
 
 import io.sentinelha.core.engine.DurableState;
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.GroupSummary;
+import io.sentinelha.core.engine.MasterLineage;
+import io.sentinelha.core.engine.SavedRole;
 import io.sentinelha.core.engine.context.EngineTime;
+import io.sentinelha.quorum.standby.Marks;
+import java.util.LinkedHashSet;
 import java.util.Optional;
+import java.util.Set;
 
 /** What a supervisor keeps only for a lossless group of Redis or Valkey servers. */
 public final class StockState {
@@ -19,8 +26,27 @@ public final class StockState {
    */
   public boolean hasReplicaList;
 
+  /** See {@link GroupSummary#vouches}. It is saved, so that a loss of the state ends it. */
+  public boolean vouches;
+
+  /** Only INFO that was requested since then can make this supervisor vouch again. */
+  public long doubtedAt;
+
+  /** Of the latest master that this supervisor or a peer has seen. It is saved. */
+  public Optional<MasterLineage> lineage;
+
+  /** Second addresses of known servers, which are not learned from a peer again. */
+  public final Set<Endpoint> duplicates = new LinkedHashSet<>();
+
   StockState(DurableState.Primary saved) {
     hasReplicaList = !saved.replicas().isEmpty();
+    vouches = saved.role().marks().get(GroupSummary.VOUCHES).isPresent();
+    lineage = MasterLineage.in(saved.role().marks());
+  }
+
+  SavedRole savedWith(SavedRole role) {
+    Marks marks = vouches ? role.marks().with(GroupSummary.VOUCHES, 1) : role.marks();
+    return role.with(lineage.map(known -> known.addTo(marks)).orElse(marks));
   }
 
   /**

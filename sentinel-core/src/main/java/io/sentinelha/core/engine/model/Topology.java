@@ -256,7 +256,13 @@ public final class Topology {
     }
     LastInfo info =
         before.updatedBy(
-            reply, node.address, this::canonicalAddress, master.address, master.info(), now);
+            reply,
+            node.address,
+            this::canonicalAddress,
+            master.address,
+            master.info(),
+            group.settings.isLossless(),
+            now);
     node.apply(info, reply);
     ProvenanceRules provenance = provenance();
     provenance.reported(node, before);

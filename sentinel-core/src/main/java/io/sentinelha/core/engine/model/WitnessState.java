@@ -11,9 +11,6 @@ import java.util.Optional;
  */
 public final class WitnessState {
 
-  /** Whether it has {@code appendfsync always}; assumed until it answers otherwise. */
-  public boolean syncsEveryWrite = true;
-
   private long firstSeenAt = EngineTime.NEVER;
   private boolean hasRestarted;
   private boolean hasCaughtUp;
@@ -24,7 +21,6 @@ public final class WitnessState {
   private Optional<History> target = Optional.empty();
 
   void processSeen(boolean isRestart, long now) {
-    syncsEveryWrite = true;
     firstSeenAt = now;
     hasRestarted = isRestart;
     hasCaughtUp = false;

@@ -63,5 +63,8 @@ record DuplicateNodes(EngineContext ctx, MonitoredMaster master) {
   private void remove(DataNode replica) {
     master.events.publish(EventName.DUPLICATE_SLAVE, replica);
     master.removeReplica(replica);
+    if (master.settings().isLossless()) {
+      master.stock.duplicates.add(replica.address);
+    }
   }
 }

@@ -9,6 +9,7 @@ import io.sentinelha.core.engine.IgnoredHello.Reason;
 import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.failover.Fencing;
+import io.sentinelha.core.engine.failover.MasterTrust;
 import io.sentinelha.core.engine.failover.RemovalTracker;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.ElectionTimer;
@@ -155,6 +156,9 @@ public record HelloHandler(EngineContext ctx, MasterRegistry registry) {
             .peerState(hello.runId())
             .filter(o -> o.peer.address.equals(hello.from()))
             .isPresent();
+    if (mayMove) {
+      new MasterTrust(ctx, master).helloReceived(hello.runId(), new Epoch(hello.configEpoch()));
+    }
     PeerState peerState = findOrAddPeer(master, hello);
     Epoch current = new Epoch(hello.currentEpoch());
     Epoch config = new Epoch(hello.configEpoch());

@@ -92,21 +92,66 @@ final class StockMutationTest {
         mutation(
             "a complete file is passed over",
             "engine.failover.RedisRecovery",
-            "&& node.witness.syncsEveryWrite",
+            "&& node.file.syncsEveryWrite",
             "&& false",
             "aCompleteFileIsPreferredToAWitnessThatMayLag"),
         mutation(
             "any file counts as complete",
             "engine.failover.RedisRecovery",
-            "&& node.witness.syncsEveryWrite",
+            "&& node.file.syncsEveryWrite",
             "",
             "aWitnessIsPreferredToAFileThatMayBeShort"),
         mutation(
             "a new supervisor trusts its list",
             "engine.failover.RedisQuorum",
-            "master.stock.hasReplicaList &&",
+            "&& !mayLackThird",
             "",
-            "aNewSupervisorDoesNotTakeTwoServersForTheWholeGroup"));
+            "StockMemoryTest#supervisorsWithoutStateDoNotTakeTwoServersForTheWholeGroup"),
+        mutation(
+            "peers' servers are ignored",
+            "engine.failover.GroupSummaries",
+            "summary.replicas().forEach(this::addReplica);",
+            "",
+            "StockMemoryTest#aLeaderCountsAServerThatJoinedWhileItWasDown",
+            1,
+            true),
+        mutation(
+            "a reset leaves no record",
+            "engine.model.ReleasedNodes",
+            "forget(replica);",
+            "master.removeReplica(replica);",
+            "StockMemoryTest#aPeerDoesNotBringBackAServerThatWasSplitOff"),
+        mutation(
+            "a supervisor without state vouches",
+            "engine.model.StockState",
+            "saved.role().marks().get(GroupSummary.VOUCHES).isPresent()",
+            "true",
+            "StockMemoryTest#aMajorityWithoutStateDoesNotReturnToAReplacedMaster",
+            false),
+        mutation(
+            "a higher epoch is always a later one",
+            "engine.failover.MasterTrust",
+            "isUnknown || config.isAfter(master.votes.epoch())",
+            "false",
+            "StockMemoryTest#aHigherEpochFromBeforeTheLossOfStateDoesNotUndoAFailover"),
+        mutation(
+            "the lineage is not saved",
+            "engine.model.StockState",
+            "MasterLineage.in(saved.role().marks())",
+            "Optional.empty()",
+            "StockMemoryTest#theOrderOfTwoMastersOutlastsARestartOfAllSupervisors"),
+        mutation(
+            "an outdated file is promoted",
+            "engine.failover.RedisSuccession",
+            "&& !n.file.awaitsRewrite()",
+            "",
+            "StockFilesTest#allServersCrashSoonAfterAFullSyncAndAFailover"),
+        mutation(
+            "a file without keys is a new disk",
+            "engine.failover.RedisRecovery",
+            "|| content(node) == AofState.Content.WRITES",
+            "",
+            "StockFilesTest#deletedKeysDoNotReturnFromALaggingReplica"));
   }
 
   @ParameterizedTest(name = "{0}")
@@ -120,9 +165,12 @@ final class StockMutationTest {
   @Slow
   void isCaught(String name, SourceMutation mutation, Object[] arguments)
       throws ReflectiveOperationException {
-    assertThat(
-            Mutant.of(mutation)
-                .fails("io.sentinelha.core.sim.StockRestartTest", mutation.breaks(), arguments))
+    String[] test =
+        (mutation.breaks().contains("#")
+                ? mutation.breaks()
+                : "StockRestartTest#" + mutation.breaks())
+            .split("#", 2);
+    assertThat(Mutant.of(mutation).fails("io.sentinelha.core.sim." + test[0], test[1], arguments))
         .as(name)
         .isTrue();
   }

@@ -395,6 +395,9 @@ public final class RedisSentinel extends SimulatedSentinel {
       from.toClient(new Event.HelloAnswered(from.link(), attempt, hello.masterId(), true));
     } else if (request instanceof LinkRequest.IsDown question) {
       answer(from, question, gossip.answerDownQuery(question));
+    } else if (request instanceof LinkRequest.SendSummary unknown) {
+      from.toClient(
+          new Event.SummaryAnswered(from.link(), attempt, unknown.masterId(), Optional.empty()));
     } else {
       throw new AssertionError("unexpected request to a Redis Sentinel:  " + request);
     }

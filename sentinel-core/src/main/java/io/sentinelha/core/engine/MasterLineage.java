@@ -1,0 +1,101 @@
+package io.sentinelha.core.engine;
+
+import io.sentinelha.quorum.standby.Marks;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+
+/**
+ * Where the history of a stock master began. Only that master reports it, and without it the
+ * servers of two successive masters cannot always be ranked.
+ *
+ * @param epoch of the configuration in which the server was the master
+ * @param start its replication IDs, and the offset that it inherited
+ * @param earlier the replication IDs of earlier masters, the latest first
+ * @param wasFollowed whether it has had a replica, which shows that its failover was committed
+ */
+public record MasterLineage(long epoch, History start, List<String> earlier, boolean wasFollowed) {
+
+  private static final int MAX_EARLIER = 8;
+  private static final String EPOCH = "stock_epoch";
+  private static final String FOLLOWED = "stock_followed";
+  private static final String ID = "stock_id_";
+  private static final String PREVIOUS = "stock_previous_";
+  private static final String EARLIER = "stock_earlier_";
+
+  public MasterLineage {
+    earlier = earlier.stream().limit(MAX_EARLIER).toList();
+  }
+
+  /** The lineage of a master with this history; empty if its IDs could not be saved. */
+  public static Optional<MasterLineage> of(
+      long epoch, History history, boolean isFollowed, Optional<MasterLineage> before) {
+    long inherited = Math.max(0, history.forkedAt() - 1);
+    if (!Marks.isValid(ID + history.id() + history.previousId(), Math.max(epoch, inherited))) {
+      return Optional.empty();
+    }
+    List<String> earlier =
+        before.stream()
+            .flatMap(last -> Stream.concat(Stream.of(last.start.id()), last.earlier.stream()))
+            .filter(id -> !id.equals(history.id()))
+            .toList();
+    History start = start(history.id(), history.previousId(), inherited);
+    boolean wasFollowed =
+        before.filter(last -> last.wasFollowed && last.start.equals(start)).isPresent();
+    return Optional.of(new MasterLineage(epoch, start, earlier, isFollowed || wasFollowed));
+  }
+
+  private static History start(String id, String previousId, long inherited) {
+    return new History(id, previousId, inherited, inherited > 0 ? inherited + 1 : -1);
+  }
+
+  /** A master without a backlog takes another ID when its first replica attaches. */
+  public boolean isAfter(MasterLineage other) {
+    if (epoch == other.epoch && start.equals(other.start)) {
+      return wasFollowed && !other.wasFollowed;
+    }
+    return epoch == other.epoch
+        ? earlier.contains(other.start.id()) && !other.earlier.contains(start.id())
+        : epoch > other.epoch;
+  }
+
+  /** The master's data when its history began. */
+  public NodeData data() {
+    return new NodeData(Optional.of(start), OptionalLong.empty(), KeyStats.UNKNOWN, false);
+  }
+
+  /** The form in the state file and between supervisors. */
+  public Marks addTo(Marks marks) {
+    Marks all =
+        marks
+            .with(EPOCH, epoch)
+            .with(ID + start.id(), start.offset())
+            .with(PREVIOUS + start.previousId(), 0);
+    for (String id : earlier) {
+      all = all.with(EARLIER + id, 0);
+    }
+    return wasFollowed ? all.with(FOLLOWED, 1) : all;
+  }
+
+  /** Reads what {@link #addTo} has added; empty if that is missing. */
+  public static Optional<MasterLineage> in(Marks marks) {
+    String previous = ids(marks, PREVIOUS).findFirst().orElse("");
+    return ids(marks, ID)
+        .findFirst()
+        .map(id -> start(id, previous, marks.get(ID + id).orElseThrow()))
+        .map(
+            start ->
+                new MasterLineage(
+                    marks.get(EPOCH).orElse(0),
+                    start,
+                    ids(marks, EARLIER).toList(),
+                    marks.get(FOLLOWED).isPresent()));
+  }
+
+  private static Stream<String> ids(Marks marks, String prefix) {
+    return marks.values().keySet().stream()
+        .filter(name -> name.startsWith(prefix))
+        .map(name -> name.substring(prefix.length()));
+  }
+}

@@ -1,0 +1,43 @@
+package io.sentinelha.core.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.OptionalLong;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The figures are those of real servers. */
+final class AofStateTest {
+
+  private static AofState parse(String fields) {
+    return NodeInfo.parse("aof_enabled:1\n" + fields.replace(' ', '\n')).keyStats().aof();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0, 0, 0, NO_FILE",
+    "89, 89, 0, BASE_ONLY",
+    "89, 159, 2, WRITES",
+    "70, 70, 2, WRITES"
+  })
+  void theSizesShowWhatWasLoaded(int base, int size, int changes, AofState.Content content) {
+    AofState state =
+        parse(
+            "aof_base_size:%s aof_current_size:%s rdb_changes_since_last_save:%s"
+                .formatted(base, size, changes));
+
+    assertThat(state.content()).isEqualTo(content);
+  }
+
+  @Test
+  void onlyAFullSyncMovesTheMark() {
+    assertThat(mark(1342, 1073)).isEqualTo(mark(2392, 2123)).isNotEqualTo(mark(2662, 2123));
+    assertThat(parse("slave_read_repl_offset:5").syncMark()).isEmpty();
+  }
+
+  private static OptionalLong mark(int received, int offset) {
+    return parse("total_net_repl_input_bytes:" + received + " slave_read_repl_offset:" + offset)
+        .syncMark();
+  }
+}

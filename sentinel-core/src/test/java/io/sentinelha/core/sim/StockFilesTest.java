@@ -1,0 +1,103 @@
+package io.sentinelha.core.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sentinelha.core.engine.EngineReply;
+import io.sentinelha.core.sim.SimulatedDataServer.StartupData;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** Append-only files that are incomplete or have no keys, in a lossless group of Redis servers. */
+final class StockFilesTest {
+
+  private final LosslessGroup group = LosslessGroup.ofStockServers();
+  private final SimulationRun world = group.world;
+  private final SimulatedDataServer first = group.server(1);
+  private final SimulatedDataServer second = group.server(2);
+  private final SimulatedDataServer third = group.server(3);
+
+  @Test
+  void allServersCrashSoonAfterAFullSyncAndAFailover() {
+    syncFully(second);
+    syncFully(third);
+    group.writes.writeUntilAcknowledged(first);
+    first.kill();
+    group.writeEverywhere(5_000);
+    second.kill();
+    third.kill();
+
+    group.assertRecovers();
+  }
+
+  @Test
+  void theFailoverFollowsTheEndOfTheRewrite() {
+    syncFully(second);
+    group.writeWithout(first, third);
+    first.kill();
+    first.restart(StartupData.OLD);
+
+    world.runUntil("the replica takes over", second::isMaster, 22_000);
+    group.assertRecovers();
+  }
+
+  @Test
+  void aSwitchoverPassesOverAnIncompleteFile() {
+    second.setPriority(1);
+    syncFully(second);
+
+    assertThat(group.switchOver(Optional.of(second)).toString()).contains("append-only file");
+    assertThat(third.isLinked()).isTrue();
+    assertThat(group.switchOver(Optional.empty())).isEqualTo(EngineReply.OK);
+    assertThat(third.isMaster()).isTrue();
+  }
+
+  @Test
+  void anOrdinaryRewriteDelaysNoFailover() {
+    for (SimulatedDataServer server : world.servers()) {
+      server.aof.rewriteMillis = 60_000;
+      server.aof.rewrite(world.scheduler.now());
+    }
+    first.kill();
+    first.restart();
+
+    world.runUntil("a replica takes over", () -> second.isMaster() || third.isMaster(), 500);
+  }
+
+  @Test
+  void deletedKeysDoNotReturnFromALaggingReplica() {
+    group.writeWithout(first, third);
+    first.append(Dataset.FLUSH);
+    world.run(20);
+    world.servers().forEach(SimulatedHost::kill);
+
+    group.assertRecovers();
+  }
+
+  @Test
+  void aFileWithoutKeysOrWritesLeavesTheChoiceToTheOperator() {
+    world.servers().forEach(SimulatedHost::kill);
+    first.restart(StartupData.EMPTY);
+    first.kill();
+    world.servers().forEach(SimulatedHost::restart);
+    group.writes.assertNoneIsAcknowledgedFor(5_000);
+
+    group.forceFailover();
+    group.writes.assertAllSurvive();
+  }
+
+  @Test
+  void aNewDiskIsNotTakenForDeletedKeys() {
+    world.servers().forEach(SimulatedHost::kill);
+    first.restart(StartupData.EMPTY);
+
+    group.assertRecovers();
+  }
+
+  private void syncFully(SimulatedDataServer replica) {
+    replica.aof.rewriteMillis = 20_000;
+    replica.kill();
+    replica.restart();
+    world.runUntil("it has synced", replica::isLinked, 8_000);
+    world.run(1_100);
+  }
+}
