@@ -17,12 +17,14 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Resolves host names with the system resolver on background threads. If DNS is slow or down, it
- * falls back on the last known address, so that connections can still be made.
+ * falls back on the last known address, so that connections can still be made. A name that was
+ * deleted has no address, because another server may have got its last one.
  */
 final class HostResolver implements AutoCloseable {
 
@@ -43,6 +45,12 @@ final class HostResolver implements AutoCloseable {
   /** Above this count unresolved names are evicted, because peers can send arbitrary names. */
   private static final int MAX_NAMES = 10_000;
 
+  /** After a restart, the first neighbours that are tried may have been deleted too. */
+  private static final int MAX_NEIGHBOURS = 16;
+
+  /** How glibc and musl word a lookup to which DNS gave no answer. */
+  private static final Pattern NO_ANSWER = Pattern.compile("failure in name resolution|Try again");
+
   private final Resolver resolver;
   private final BiConsumer<String, Optional<String>> listener;
   private final ExecutorService threads;
@@ -57,6 +65,10 @@ final class HostResolver implements AutoCloseable {
     private boolean hasFailed;
     private String reason = "";
     private boolean isGone;
+
+    Optional<String> usable() {
+      return isGone ? Optional.empty() : address;
+    }
   }
 
   /**
@@ -110,7 +122,7 @@ final class HostResolver implements AutoCloseable {
         ask(host, name);
       }
       answer = name.answer;
-      remembered = name.address;
+      remembered = name.usable();
     }
     return remembered.isEmpty()
         ? answer
@@ -151,22 +163,14 @@ final class HostResolver implements AutoCloseable {
 
   /** Resolves a name and reports the result to the listener, even if it is cached. */
   void resolveAndReport(String host) {
-    find(host).thenAccept(address -> report(host, address));
-  }
-
-  private void report(String host, Optional<String> address) {
-    boolean isGone;
-    synchronized (names) {
-      isGone = Optional.ofNullable(names.get(host)).filter(name -> name.isGone).isPresent();
-    }
-    listener.accept(host, isGone ? Optional.empty() : address);
+    find(host).thenAccept(address -> listener.accept(host, address));
   }
 
   private void ask(String host, Name name) {
     try {
       threads.execute(() -> answer(host, name));
     } catch (RejectedExecutionException e) {
-      name.answer.complete(name.address); // Shutting down.
+      name.answer.complete(name.usable()); // Shutting down.
     }
   }
 
@@ -178,6 +182,7 @@ final class HostResolver implements AutoCloseable {
     } catch (UnknownHostException | RuntimeException e) { // The future must always complete.
       reason = String.valueOf(e.getMessage());
     }
+    boolean isGone = found.isEmpty() && !NO_ANSWER.matcher(reason).find() && isGone(host);
     CompletableFuture<Optional<String>> waiting;
     Optional<String> address;
     boolean isFirstFailure;
@@ -190,7 +195,8 @@ final class HostResolver implements AutoCloseable {
       name.reason = reason;
       name.isAsked = false;
       name.answeredAt = System.nanoTime();
-      address = name.address;
+      name.isGone = found.isEmpty() && (isGone || name.isGone);
+      address = name.usable();
       waiting = name.answer;
     }
     if (isFirstFailure) {
@@ -200,34 +206,40 @@ final class HostResolver implements AutoCloseable {
           .addKeyValue("instead", address.orElse("nothing"))
           .log("a host name cannot be looked up");
     }
-    boolean isGone = found.isEmpty() && isGone(host);
-    synchronized (names) {
-      name.isGone = isGone;
-    }
-    report(host, address);
+    listener.accept(host, address);
     waiting.complete(address);
   }
 
   /** Whether an unresolved name was really deleted: another name in its domain still resolves. */
   private boolean isGone(String host) {
-    Optional<String> neighbour;
+    String domain = domainOf(host);
+    List<String> neighbours;
     synchronized (names) {
-      neighbour =
+      if (name(host).usable().isEmpty()) {
+        return false; // It has no address to lose.
+      }
+      neighbours =
           names.entrySet().stream()
               .filter(other -> other.getValue().address.isPresent() && !other.getValue().hasFailed)
               .map(Map.Entry::getKey)
-              .filter(other -> domainOf(other).equals(domainOf(host)))
-              .findFirst();
+              .filter(other -> !other.equals(host) && domainOf(other).equals(domain))
+              .limit(MAX_NEIGHBOURS)
+              .toList();
     }
+    return neighbours.stream().anyMatch(this::resolves);
+  }
+
+  private boolean resolves(String host) {
     try {
-      return neighbour.isPresent() && !resolver.find(neighbour.get()).isEmpty();
+      return !resolver.find(host).isEmpty();
     } catch (UnknownHostException | RuntimeException e) {
-      return false; // DNS itself is failing.
+      return false;
     }
   }
 
+  /** One DNS zone has all namespaces of a Kubernetes cluster, and a whole one can be deleted. */
   private static String domainOf(String host) {
-    int dot = host.indexOf('.');
+    int dot = Math.max(host.indexOf('.'), host.lastIndexOf(".svc."));
     return dot < 0 ? "" : host.substring(dot);
   }
 

@@ -202,7 +202,8 @@ public final class LettuceLinks implements AutoCloseable {
                 conversation.resolved(address.get());
                 connect(conversation, address.get(), then);
               } else {
-                conversation.unresolved();
+                conversation.unresolved(
+                    resolver.addressOf(conversation.effect().address().host()).isPresent());
                 then.run();
               }
             });

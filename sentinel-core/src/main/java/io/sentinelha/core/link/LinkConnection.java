@@ -86,8 +86,9 @@ final class LinkConnection {
     host = address;
   }
 
-  void unresolved() {
-    endAttempt(Event.Cause.UNRESOLVED);
+  /** A node whose name was deleted is down. One whose name never resolved may be working. */
+  void unresolved(boolean wasDeleted) {
+    endAttempt(wasDeleted ? Event.Cause.UNREACHABLE : Event.Cause.UNRESOLVED);
   }
 
   Effect.Open effect() {

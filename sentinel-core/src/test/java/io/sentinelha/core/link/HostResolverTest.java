@@ -11,6 +11,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class HostResolverTest {
 
@@ -119,8 +121,9 @@ final class HostResolverTest {
     Map<String, String> known =
         Map.of("a.here", "10.0.0.1", "gone.here", "10.0.0.2", "gone.there", "10.0.0.3");
     try (HostResolver lookups = new HostResolver(dns, known, (n, a) -> news.add(a))) {
-      assertThat(find(lookups, "gone.here")).contains("10.0.0.2");
+      find(lookups, "gone.here");
       assertThat(news.poll(PATIENCE_SECONDS, TimeUnit.SECONDS)).isEmpty();
+      assertThat(find(lookups, "gone.here")).isEmpty();
       lookups.resolveAndReport("gone.here");
       assertThat(news.poll(PATIENCE_SECONDS, TimeUnit.SECONDS)).as("asked again").isEmpty();
     }
@@ -128,6 +131,32 @@ final class HostResolverTest {
     try (HostResolver lookups = new HostResolver(dns, known, (n, a) -> others.add(a))) {
       find(lookups, "gone.there");
       assertThat(others.poll(PATIENCE_SECONDS, TimeUnit.SECONDS)).contains("10.0.0.3");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"Name or service not known, false", "Temporary failure in name resolution, true"})
+  void theNamesOfADeletedNamespaceHaveNoAddress(String error, boolean isKept) throws Exception {
+    HostResolver.Resolver dns =
+        name -> {
+          if (name.contains(".shop.")) {
+            throw new UnknownHostException(name + ": " + error);
+          }
+          return List.of("10.0.0.1");
+        };
+    Map<String, String> known =
+        Map.of(
+            "a.platform.svc.local",
+            "10.0.0.1",
+            "a.shop.svc.local",
+            "10.0.0.2",
+            "b.shop.svc.local",
+            "10.0.0.3");
+    try (HostResolver lookups = new HostResolver(dns, known, (n, a) -> news.add(a))) {
+      find(lookups, "a.shop.svc.local");
+      assertThat(news.poll(PATIENCE_SECONDS, TimeUnit.SECONDS)).isNotNull();
+
+      assertThat(find(lookups, "a.shop.svc.local").isPresent()).isEqualTo(isKept);
     }
   }
 }

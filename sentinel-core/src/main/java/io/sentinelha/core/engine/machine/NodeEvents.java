@@ -3,6 +3,7 @@ package io.sentinelha.core.engine.machine;
 import io.sentinelha.core.engine.ChannelKind;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.LinkRequest;
+import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.failover.MasterDrain;
@@ -74,10 +75,7 @@ record NodeEvents(
           node.hello.answered(ctx, e.accepted() ? period : Math.min(period, REFUSED_HELLO_MILLIS)));
     } else if (event instanceof Event.InfoAnswered e) {
       node.infoAnswered();
-      if (e.info().isPresent()) {
-        new InfoReplyHandler(ctx, master).process(node, e.info().get());
-        new MasterDrain(ctx, master).infoReceived(node);
-      }
+      e.info().ifPresent(this::infoAnswered);
       master.scheduleEvaluation();
     } else if (event instanceof Event.GuardRead e) {
       node.guardPoll.inFlight = false;
@@ -95,6 +93,16 @@ record NodeEvents(
       new RemovalHandler(ctx, master).answered(e.error());
     } else if (event instanceof Event.ProtocolAnswered e) {
       PromiseRound.answered(ctx, master, node, e);
+    }
+  }
+
+  private void infoAnswered(NodeInfo info) {
+    node.leadsToOtherGroup = registry.isOfOtherGroup(node, info);
+    if (node.leadsToOtherGroup) {
+      node.link.closeAll(); // The next connection looks the name up again.
+    } else {
+      new InfoReplyHandler(ctx, master).process(node, info);
+      new MasterDrain(ctx, master).infoReceived(node);
     }
   }
 

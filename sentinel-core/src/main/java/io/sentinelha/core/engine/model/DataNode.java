@@ -49,6 +49,9 @@ public final class DataNode {
   /** Present while the node replicates from the link. It then counts as a master. */
   public Optional<StandbyView.Feed> feed = Optional.empty();
 
+  /** Whether its host name led to a server of another group when it last answered INFO. */
+  public boolean leadsToOtherGroup;
+
   private LastInfo info = LastInfo.NONE;
 
   /** No decision depends on it, so a checkpoint omits it. */

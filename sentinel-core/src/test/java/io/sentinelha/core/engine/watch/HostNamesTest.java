@@ -269,4 +269,24 @@ final class HostNamesTest {
       subject.advance(300);
     }
   }
+
+  @Test
+  void aNameThatLeadsToAnotherGroupsMasterIsDownAndAdoptsNothing() {
+    EngineFixture subject = subject(true, REPLICA);
+    Endpoint other = new Endpoint("other-1", 6379);
+    subject.ask(id -> new Event.Monitor(id, "other", other, 2));
+    leads(subject, MASTER, "10.0.0.1");
+    leads(subject, other, "10.0.0.1");
+    leads(subject, new Endpoint("other-2", 6379), "10.0.0.7");
+
+    for (Endpoint name : List.of(other, MASTER)) {
+      subject.connect(name);
+      subject.answerInfo(name, "role:master\r\nslave0:ip=other-2,port=6379,state=online");
+    }
+
+    assertThat(subject.master().replicas()).map(r -> r.address()).containsExactly(REPLICA);
+    assertThat(subject.master().node().isDown()).isTrue();
+    assertThat(subject.ask(id -> new Event.IsDownAsked(id, other.host(), 6379, 0, "*", 0, false)))
+        .contains(new EngineReply.DownState(false, "*", 0));
+  }
 }
