@@ -12,19 +12,25 @@ import io.sentinelha.core.lifecycle.NodeAnswer;
 import io.sentinelha.core.lifecycle.NodeLifecycle;
 import io.sentinelha.core.lifecycle.NodeStart;
 import io.sentinelha.core.lifecycle.NodeStop;
+import io.sentinelha.core.lifecycle.RollCall;
 import io.sentinelha.core.lifecycle.StopRequests;
+import io.sentinelha.core.lifecycle.VolumeReport;
+import io.sentinelha.core.lifecycle.VolumeReports;
 import io.sentinelha.core.status.Overview;
 import io.sentinelha.core.whatif.Confirmations;
 import io.sentinelha.core.whatif.StopVerdict;
+import io.sentinelha.resp.Args;
+import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.ReplyBuffer;
+import io.sentinelha.resp.server.Command;
 import io.sentinelha.resp.server.CommandCall;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,9 +42,9 @@ final class NodeCommands {
 
   static final String START_ROLE =
       "START-ROLE <name> <host:port> [EMPTY | SNAPSHOT|FINAL-SNAPSHOT <replid> <offset>]"
-          + " [REPLICAOF <host:port>] [WAITED <seconds>] [LAST <epoch> <host:port>]";
+          + " [REPLICAOF <host:port>] [WAITED <seconds>] [LAST <epoch> <host:port>] [VOLUME <report>]";
   static final String IS_READY =
-      "IS-READY <name> <host:port> <run-id> [ZONE <zone>] [LAST <epoch> <host:port>]";
+      "IS-READY <name> <host:port> <run-id> [ZONE <zone>] [LAST <epoch> <host:port>] [VOLUME <report>]";
   static final String PREPARE_STOP = "PREPARE-STOP <name> <host:port> [WAITED <seconds>]";
 
   private final Overview overview;
@@ -47,6 +53,8 @@ final class NodeCommands {
 
   /** By the master's name. */
   private final Map<String, StopRequests> stopRequests = new HashMap<>();
+
+  private final Map<String, VolumeReports> volumeReports = new HashMap<>();
 
   NodeCommands(Overview overview, EngineGateway engine, LongSupplier clock) {
     this.clock = clock;
@@ -59,14 +67,14 @@ final class NodeCommands {
     answerRole(
         call,
         request,
-        node ->
+        (node, hasLatestData) ->
             new NodeStart(
                     node.group(),
                     request.node,
                     request.files,
                     request.savedMaster,
                     request.waitedMillis)
-                .answer());
+                .answer(hasLatestData));
   }
 
   void isReady(CommandCall call) {
@@ -74,7 +82,7 @@ final class NodeCommands {
     answerRole(
         call,
         request,
-        node -> {
+        (node, hasLatestData) -> {
           if (!request.zone.isEmpty()) {
             node.ifNotIn(request.zone)
                 .ifPresent(at -> saveZone(node.group().master(), new NodeZone(at, request.zone)));
@@ -83,9 +91,18 @@ final class NodeCommands {
         });
   }
 
-  private void answerRole(
-      CommandCall call, NodeRequest request, Function<NodeLifecycle, NodeAnswer> question) {
-    String name = InspectionCommands.find(overview.view(), call).name();
+  private interface RoleQuestion {
+    NodeAnswer answer(NodeLifecycle node, boolean hasLatestData);
+  }
+
+  private void answerRole(CommandCall call, NodeRequest request, RoleQuestion question) {
+    String name = call.args().text(2);
+    request.volume.ifPresent(any -> requireMayConfigure(call, name));
+    if (!overview.view().primaries().containsKey(name)) {
+      overview.onUnknownGroup(name);
+      forgetRemovedGroups();
+      throw InspectionCommands.NO_SUCH_MASTER;
+    }
     DiagnosticCommands.answer(
         call,
         lifecycle(name, request),
@@ -93,11 +110,53 @@ final class NodeCommands {
           if (node.isEmpty()) {
             reply.error(InspectionCommands.NO_SUCH_MASTER.text());
           } else {
-            NodeAnswer answer =
-                request.outdated(node.get()).orElseGet(() -> question.apply(node.get()));
-            write(reply, answer, node.get().group().master());
+            write(
+                reply, decide(node.get(), request, question), node.get().group().master(), request);
           }
         });
+  }
+
+  /** A report can add nodes and move the master, which the user of the hooks must not. */
+  private static void requireMayConfigure(CommandCall call, String name) {
+    Command set = Objects.requireNonNull(call.server().commands().named("sentinel|set"));
+    CommandError denial =
+        call.server()
+            .access()
+            .check(call.client(), set, Args.of("SENTINEL", "SET", name), /* inExec= */ false);
+    if (denial != null) {
+      throw denial;
+    }
+  }
+
+  private NodeAnswer decide(NodeLifecycle node, NodeRequest request, RoleQuestion question) {
+    RollCall.Step step =
+        request
+            .volume
+            .map(report -> callRoll(node.group(), report))
+            .orElse(RollCall.Proceed.AS_USUAL);
+    if (step instanceof RollCall.Wait wait) {
+      return NodeAnswer.tryAgain(wait.reason());
+    }
+    if (step instanceof RollCall.Restore restore) {
+      String name = node.group().master().name();
+      engine.submit(id -> new Event.RestoreGroup(id, name, restore.group()), reply -> {});
+      return NodeAnswer.tryAgain("by the volumes, the master is " + restore.group().master());
+    }
+    return request
+        .outdated(node)
+        .orElseGet(() -> question.answer(node, step == RollCall.Proceed.AT_ONCE));
+  }
+
+  private synchronized RollCall.Step callRoll(Confirmations group, VolumeReport report) {
+    String name = group.master().name();
+    RollCall rollCall =
+        new RollCall(group, volumeReports.getOrDefault(name, VolumeReports.NONE), report);
+    volumeReports.put(name, rollCall.reports());
+    return rollCall.step();
+  }
+
+  private synchronized void forgetRemovedGroups() {
+    volumeReports.keySet().retainAll(overview.view().primaries().keySet());
   }
 
   /** If two nodes change the list at once, the one that was overwritten repeats it next time. */
@@ -120,7 +179,7 @@ final class NodeCommands {
     PrimaryView before = InspectionCommands.find(overview.view(), call);
     Optional<NodeView> node = request.node.in(before);
     if (node.isEmpty()) {
-      write(call.reply(), NodeAnswer.of(NodeAnswer.Kind.UNKNOWN), before);
+      write(call.reply(), NodeAnswer.of(NodeAnswer.Kind.UNKNOWN), before, request);
       return;
     }
     noteQuestion(before.name(), node.get());
@@ -133,7 +192,7 @@ final class NodeCommands {
                     overview
                         .confirmations(before.name())
                         .thenCompose(group -> stopStep(before, request, verdict, group))),
-        (reply, answer) -> write(reply, answer, before));
+        (reply, answer) -> write(reply, answer, before, request));
   }
 
   /** The verdict can take seconds, in which the master must not hand over to this node. */
@@ -197,27 +256,37 @@ final class NodeCommands {
         .thenApply(group -> group.map(known -> new NodeLifecycle(known, request.node)));
   }
 
-  private static void write(ReplyBuffer reply, NodeAnswer answer, PrimaryView master) {
+  private static void write(
+      ReplyBuffer reply, NodeAnswer answer, PrimaryView master, NodeRequest request) {
     switch (answer.kind()) {
       case TRY_AGAIN -> reply.error("TRYAGAIN " + answer.reason());
       case STOP -> reply.ok();
-      // Older hooks read only the first four values, and so start a head correctly too.
-      case HEAD ->
-          role(reply.array(5), "replica", master, master.settings().standbyLink().orElseThrow())
-              .bulk("link");
-      case UNASSIGNED ->
-          role(reply.array(5), "replica", master, NodeSnapshot.NO_MASTER).bulk("unassigned");
-      case STOPPED_MASTER ->
-          role(reply.array(5), "master", master, master.address()).bulk("stopped");
-      default -> role(reply.array(4), answer.kind().wireName(), master, master.address());
+      default -> {
+        List<String> values = values(answer.kind(), master);
+        if (request.volume.isPresent()) {
+          values.add(master.standby().record().chosen().toString());
+        }
+        reply.array(values.size());
+        values.forEach(reply::bulk);
+      }
     }
   }
 
-  private static ReplyBuffer role(ReplyBuffer reply, String role, PrimaryView master, Endpoint at) {
-    return reply
-        .bulk(role)
-        .bulk(master.configEpoch().value())
-        .bulk(at.host())
-        .bulk((long) at.port());
+  /** Older hooks read only the first four values, and so start a head correctly too. */
+  private static List<String> values(NodeAnswer.Kind kind, PrimaryView master) {
+    return switch (kind) {
+      case HEAD -> role("replica", master, master.settings().standbyLink().orElseThrow(), "link");
+      case UNASSIGNED -> role("replica", master, NodeSnapshot.NO_MASTER, "unassigned");
+      case STOPPED_MASTER -> role("master", master, master.address(), "stopped");
+      default -> role(kind.wireName(), master, master.address());
+    };
+  }
+
+  private static List<String> role(String role, PrimaryView master, Endpoint at, String... detail) {
+    List<String> values =
+        new ArrayList<>(
+            List.of(role, master.configEpoch().toString(), at.host(), Integer.toString(at.port())));
+    values.addAll(List.of(detail));
+    return values;
   }
 }

@@ -3,10 +3,12 @@ package io.sentinelha.core.command;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.HostName;
 import io.sentinelha.core.engine.TextValidator;
+import io.sentinelha.core.lifecycle.MasterRecord;
 import io.sentinelha.core.lifecycle.NodeAddress;
 import io.sentinelha.core.lifecycle.NodeAnswer;
 import io.sentinelha.core.lifecycle.NodeFiles;
 import io.sentinelha.core.lifecycle.NodeLifecycle;
+import io.sentinelha.core.lifecycle.VolumeReport;
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import java.util.List;
@@ -18,6 +20,11 @@ final class NodeRequest {
 
   private static final int NODE = 3;
 
+  /** No syntax error, after which a pod would ask again without its report. */
+  private static final CommandError BAD_VOLUME =
+      CommandError.of(
+          "ERR invalid VOLUME report: if the pod's file last-position is damaged, delete it");
+
   private final Args args;
   private final CommandError syntax;
   private int next = NODE;
@@ -28,8 +35,8 @@ final class NodeRequest {
   NodeFiles files = NodeFiles.WITHOUT_POSITION;
   Optional<Endpoint> savedMaster = Optional.empty();
   long waitedMillis;
-  private long lastEpoch;
-  private NodeAddress lastMaster = new NodeAddress(Endpoint.NOWHERE);
+  Optional<VolumeReport> volume = Optional.empty();
+  private Optional<MasterRecord> last = Optional.empty();
 
   /** Accepts the options that the usage line names. */
   NodeRequest(Args args, String usage) {
@@ -40,6 +47,7 @@ final class NodeRequest {
       runId = text();
     }
     List<String> options = List.of(usage.split("[\\[\\]| ]+"));
+    Optional<String> report = Optional.empty();
     while (next < args.count()) {
       String option = text().toUpperCase(Locale.ROOT);
       switch (options.contains(option) ? option : "") {
@@ -50,18 +58,18 @@ final class NodeRequest {
         case "WAITED" -> waitedMillis = 1_000 * Math.min(number(), Integer.MAX_VALUE);
         case "REPLICAOF" -> savedMaster = Endpoint.parse(text());
         case "ZONE" -> zone = zone();
-        case "LAST" -> {
-          lastEpoch = number();
-          lastMaster = address();
-        }
+        case "LAST" -> last = Optional.of(new MasterRecord(number(), address()));
+        case "VOLUME" -> report = Optional.of(text());
         default -> throw syntax;
       }
     }
+    int port = node.address().port();
+    volume = report.map(text -> VolumeReport.parse(text, port, last).orElseThrow(() -> BAD_VOLUME));
   }
 
   /** The answer if the node remembers a later master than the supervisor. */
   Optional<NodeAnswer> outdated(NodeLifecycle lifecycle) {
-    return lifecycle.outdated(lastEpoch, lastMaster);
+    return last.flatMap(record -> lifecycle.outdated(record.epoch(), record.master()));
   }
 
   private String text() {

@@ -70,7 +70,8 @@ public sealed interface Event
         Event.FsyncRead,
         Event.ProxyProgressed,
         Event.SummaryReceived,
-        Event.SummaryAnswered {
+        Event.SummaryAnswered,
+        Event.RestoreGroup {
 
   /** The state is loaded and the listener is open. */
   record Started() implements Event {}
@@ -353,6 +354,9 @@ public sealed interface Event
    * answer comes when that node is the master, or is treated as any other replica.
    */
   record MonitorLineChanged(long requestId, String name, Endpoint named) implements Event {}
+
+  /** The volumes of a group's nodes show a configuration that this supervisor lacks. */
+  record RestoreGroup(long requestId, String name, RestoredGroup group) implements Event {}
 
   record FlushConfig(long requestId) implements Event {}
 

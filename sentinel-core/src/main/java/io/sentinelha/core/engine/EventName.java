@@ -11,6 +11,7 @@ public enum EventName {
   ABORT_SLAVE_TIMEOUT("-failover-abort-slave-timeout"),
   ABORT_UNSAFE("-failover-abort-unsafe"),
   AFFIRM_MASTER("+affirm-master"),
+  CONFIG_FROM_VOLUMES("+config-from-volumes"),
   CONFIG_UPDATE_FROM("+config-update-from"),
   CONVERT_TO_SLAVE("+convert-to-slave", Level.NOTICE),
   DUPLICATE_SLAVE("-duplicate-slave", Level.NOTICE),

@@ -30,6 +30,11 @@ public record NodeStart(
   private static final long FAILOVER_MILLIS = 25_000;
 
   public NodeAnswer answer() {
+    return answer(/* hasLatestData= */ false);
+  }
+
+  /** The answer for a node of which a {@link RollCall} may have shown that none has later data. */
+  public NodeAnswer answer(boolean hasLatestData) {
     if (startsWithoutRole()) {
       return NodeAnswer.of(Kind.UNASSIGNED);
     }
@@ -38,6 +43,9 @@ public record NodeStart(
     }
     if (!node.matches(master().address())) {
       return NodeAnswer.of(Kind.REPLICA);
+    }
+    if (hasLatestData) {
+      return resume();
     }
     NodeAnswer answer = files.kind() == NodeFiles.Kind.NONE ? withoutFiles() : withFiles();
     return answer.kind() == Kind.MASTER ? resume() : answer;

@@ -156,6 +156,11 @@ final class LiveOverview implements Overview, AutoCloseable {
   }
 
   @Override
+  public void onUnknownGroup(String name) {
+    process.selfCheck().unknownGroups.asked(name);
+  }
+
+  @Override
   public void onProxyHealth(String name, String id, ProxyHealth health) {
     writePath.onReport(name, id, health);
   }

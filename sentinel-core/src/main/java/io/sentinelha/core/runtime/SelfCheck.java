@@ -36,6 +36,8 @@ final class SelfCheck {
   private static final long MIN_FREE_BYTES = 32L << 20;
   private static final Path PROCESS_STATUS = Path.of("/proc/self/status");
 
+  final UnknownGroups unknownGroups = new UnknownGroups(() -> System.nanoTime() / 1_000_000);
+
   private final ConfigFile file;
   private final SentinelConfig config;
   private final Path stateDirectory;
@@ -59,6 +61,7 @@ final class SelfCheck {
   List<Finding> faults(SupervisorView view, Map<Endpoint, String> refusals) {
     List<Finding> found = new ArrayList<>();
     duplicateId.map(SelfCheck::sameId).ifPresent(found::add);
+    unknownGroups.finding(view.primaries().keySet()).ifPresent(found::add);
     for (Endpoint node :
         addresses(view.primaries().values().stream())
             .filter(refusals::containsKey)

@@ -285,6 +285,10 @@ public enum FindingCode {
       Section.SUPERVISOR,
       "The supervisor cannot save its state, so it does not vote.",
       "Free disk space, or fix the file permissions."),
+  GROUP_UNKNOWN(
+      Section.SUPERVISOR,
+      "Data nodes keep asking for their roles in a group that the supervisor does not monitor, as after it has lost its state.",
+      "Add the group again with `sentinel monitor`, or upgrade its Helm release."),
   SAME_ID(
       Section.SUPERVISOR,
       "Two supervisors have one ID, so they count as one voter.",

@@ -40,6 +40,9 @@ public interface Overview {
   /** Takes a proxy's report about one master, for later verdicts. */
   default void onProxyHealth(String name, String id, ProxyHealth health) {}
 
+  /** Notes that a data node has asked about a group that is not monitored. */
+  default void onUnknownGroup(String name) {}
+
   /** The view, after asking the peers whether they can vote now. */
   default CompletableFuture<SupervisorView> viewWithCurrentVoters() {
     return CompletableFuture.completedFuture(view());

@@ -67,6 +67,15 @@ public record RemovalTracker(EngineContext ctx, MonitoredMaster master) {
     }
   }
 
+  /** Ends the removal of a replica that is known to belong to the group again. */
+  public void readmit(Endpoint address) {
+    for (Removal removal : master.removals.all()) {
+      if (removal.isInEffect() && isAt(removal, address)) {
+        add(removal.in(State.RETURNED));
+      }
+    }
+  }
+
   /** A supervisor that sends hellos also votes, so it must count toward the majority again. */
   public void helloReceived(String runId) {
     master

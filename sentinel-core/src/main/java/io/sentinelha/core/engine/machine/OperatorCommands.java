@@ -78,6 +78,8 @@ record OperatorCommands(EngineContext ctx, MasterRegistry registry) {
       findIdle(e.requestId(), e.name()).ifPresent(m -> new ProxyCoordinator(ctx, m).hold(e));
     } else if (event instanceof Event.MonitorLineChanged e) {
       find(e.requestId(), e.name()).ifPresent(m -> new ChangedLine(ctx, m).begin(e));
+    } else if (event instanceof Event.RestoreGroup e) {
+      find(e.requestId(), e.name()).ifPresent(m -> new GroupRestoration(ctx, m).apply(e));
     } else if (event instanceof Event.FlushConfig e) {
       ctx.answerWhenSaved(e.requestId());
     } else if (event instanceof Event.ChangeIdentity e) {

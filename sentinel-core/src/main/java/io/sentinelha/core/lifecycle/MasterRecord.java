@@ -1,0 +1,4 @@
+package io.sentinelha.core.lifecycle;
+
+/** The master that a majority of the supervisors has named in an epoch. */
+public record MasterRecord(long epoch, NodeAddress master) {}
