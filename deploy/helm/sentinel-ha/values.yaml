@@ -6,6 +6,7 @@ commonAnnotations: {}
 clusterDomain: cluster.local
 imagePullSecrets: []
 serviceAccount: {} # For example: { create: true, annotations: {} }
+rbac: { create: true } # With only the "edit" role, set false. There is then no master Service.
 extraDeploy: []
 
 writeSafety: guarded

@@ -18,14 +18,21 @@ sentinel_at() { call "$1" 26379 sentinel "$2" "$MASTER_SET" "${@:3}"; }
 identity() { if [[ $1 == *[a-z]* && ! $SHARED_SUPERVISORS ]]; then echo "${1%%.*}"; else echo "$1"; fi; }
 is_own_pod() { [[ ! $SHARED_SUPERVISORS || $1 == "${POD%-*}"-+([0-9])."${OWN_NAME#*.}" ]]; }
 
+# question SUPERVISOR SUBCOMMAND [ARGUMENT...]: sets $reply. Release 1.3.0 takes no $report of a volume.
+question() {
+  reply=$(sentinel_at "$1" "$2" "$(identity "$OWN_NAME"):6379" "${@:3}" ${report:+volume "$report"} 2>&1) && return
+  [[ ${report:-} && $reply == *'syntax error'* ]] && has_old_supervisor=yes && report='' question "$@"
+}
+
 # ask SUBCOMMAND [ARGUMENT...]: puts a question about this pod to each supervisor, and sets $replies.
-# Fails unless a majority agrees, and then sets $answer, $epoch, $master, $detail and a $witness.
+# Fails unless a majority agrees, and then sets $answer, $epoch, $master, $detail, $group_mode and a $witness.
 ask() {
   local -A votes=()
-  replies='' answer=''
+  replies='' answer='' group_mode=''
   for supervisor in "${supervisors[@]}"; do
-    if reply=$(sentinel_at "$supervisor" "$1" "$(identity "$OWN_NAME"):6379" "${@:2}" 2>&1); then
-      read -rd '' kind number host port extra _ <<<"$reply"
+    if question "$supervisor" "$@"; then
+      read -rd '' kind number host port extra their_mode _ <<<"$reply"
+      if [[ $extra == *@* ]]; then their_mode=$extra extra=''; fi
       # A standby's head is the master, and is told the address of its link instead.
       if [ "$extra" = link ]; then extra="link $host $port" host=$OWN_NAME; fi
       # A start without a role is safe in any epoch, and names no master.
@@ -34,6 +41,7 @@ ask() {
         replies+="${supervisor%%.*}: $MASTER_SET is another group, whose master is $host. Install this one with another sentinel.masterSet."$'\n'
         continue
       fi
+      if [[ $their_mode ]] && ((${their_mode#*@} >= ${group_mode#*@} + 0)); then group_mode=$their_mode; fi
       vote="$kind $number $(identity "$host") $extra" && votes[$vote]+=x && count=${#votes[$vote]}
       if ((2 * count > ${#supervisors[@]})); then answer=$kind epoch=$number master=$host detail=$extra witness=$supervisor; fi
     fi
@@ -41,15 +49,6 @@ ask() {
   done
   [ -n "$answer" ]
 }
-
-# The same with this pod's record of the master, which reveals supervisors that have lost their state.
-ask_role() {
-  read -r last_epoch last_master 2>/dev/null <"$record"
-  ask "$@" ${last_master:+last "$last_epoch" "$(identity "$last_master"):6379"}
-}
-
-# A full disk is for the server to report.
-save_record() { echo "$epoch $master" >"$record.new" && sync "$record.new" && mv "$record.new" "$record"; }
 
 # launch FILE COMMAND...: passes the file on standard input, so that no password is in the process
 # list. It fills in each line's variable, and drops the line if that is empty.

@@ -1,7 +1,9 @@
 #!/bin/bash
 # hand-over.sh [SECONDS]: the preStop hook of a data pod. A master switches over first.
-# shellcheck source=deploy/helm/sentinel-ha/scripts/common.sh
-. "${0%/*}/common.sh"
+# shellcheck source=deploy/helm/sentinel-ha/scripts/volume.sh
+. "${0%/*}/volume.sh"
+# A pod that still waits for its role has nothing to hand over.
+[ ! -s "$waiting" ] || exit 0
 until WAIT=6 ask prepare-stop waited $SECONDS; do
   # Supervisors of release 1.1.0 know only the switchover itself.
   for supervisor in "${supervisors[@]}"; do
@@ -14,7 +16,11 @@ until WAIT=6 ask prepare-stop waited $SECONDS; do
     if [[ $reply =~ ^(OK|TRYAGAIN|ERR|unknown) && $reply != *'No such master'* ]]; then ((++running)); fi
   done <<<"$replies"
   if ((SECONDS >= ${1:-60} || 2 * running <= ${#supervisors[@]})); then
+    if [ -e "$record" ] && WAIT=1 read_server; then save_note; fi
     echo "Stopping, although that may stop writes or cause a failover. See 'sentinel status'."$'\n'"$replies" >&2 && exit 1
   fi
   sleep 0.5
 done
+# The volume must show the switchover, in case the supervisors forget it.
+if [ -e "$record" ]; then WAIT=1 probe; fi
+exit 0

@@ -8,6 +8,7 @@ agrees() {
   read -r reported <<<"$(sentinel_at "$1" get-master-addr-by-name)"
   [ "$(identity "$reported")" = "$(identity "$master")" ]
 }
+has_epoch() { [[ $(sentinel_at "$1" master) =~ config-epoch.([0-9]+) ]] && ((BASH_REMATCH[1] >= epoch)); }
 if ! agrees "${supervisors[0]}" && [[ $(call "$reported" 6379 role 2>&1) == master* && $1 != --force ]]; then
   echo "$reported runs as the master. To keep it, delete $record in the waiting pods. To restore $master, and discard the newer writes, add --force." && exit 1
 fi
@@ -17,7 +18,7 @@ fi
 sender=${supervisors[-1]}
 for supervisor in "${supervisors[@]}"; do
   # The first hello only triggers a DNS lookup of the master.
-  until agrees "$supervisor"; do
+  until agrees "$supervisor" && { [ "$sender" = "$supervisor" ] || has_epoch "$supervisor"; }; do
     ((++tries < 60)) || { echo "$supervisor still does not report $master. Check its log for DNS errors." && exit 1; }
     call "$supervisor" 26379 publish __sentinel__:hello "$sender,26379,$(call "$sender" 26379 sentinel myid),$epoch,$MASTER_SET,$master,6379,$epoch" >/dev/null
     sleep 1

@@ -1,39 +1,55 @@
 #!/bin/bash
 # start-redis.sh [MODULE-DIRECTORY]: starts a stock server in the role that a majority of the supervisors give it.
 trap exit TERM # A first process, as in the pods of earlier charts, would ignore it.
-# shellcheck source=deploy/helm/sentinel-ha/scripts/common.sh
-. "${0%/*}/common.sh"
-# Only files that the server keeps up to date count. Any replica has the snapshot of its last full sync.
-case $(<"$config/persistence") in
-  aof) files=$(compgen -G "$data/appendonly*" || compgen -G "$data/dump.rdb") ;;
-  rdb) files=$(compgen -G "$data/*.rdb") ;;
-esac
-[ -n "${files:-}" ] || empty=empty
-echo waiting >"${TMPDIR:-/tmp}/start"
-until ask_role start-role waited $SECONDS ${empty:+"$empty"} && [[ $answer =~ master|replica ]]; do
+# shellcheck source=deploy/helm/sentinel-ha/scripts/volume.sh
+. "${0%/*}/volume.sh"
+read_files
+read_note
+[[ $files ]] || empty=empty
+((has_data)) || note_start '' ''
+
+# After an installation, DNS caches can still have the address of the master's deleted Service. A
+# replica would wait a whole repl-timeout for that connection.
+reaches_master() {
+  [[ $answer == replica && ! $detail ]] || return 0
+  WAIT=2 call "$master" 6379 ping &>/dev/null
+  (($? != 124 || ++timeouts > 12))
+}
+
+echo waiting >"$waiting"
+until ask_role start-role waited $SECONDS ${empty:+"$empty"} && [[ $answer =~ master|replica ]] && reaches_master; do
   case $answer in
     failover) sentinel_at "$witness" failover ;;
     outdated)
       [ "$replies" = "${shown:-}" ] || echo "The supervisors have lost their state: $last_master was the master in epoch $last_epoch. Run 'bash /config/remind.sh' in the data pod with the highest epoch in $record."
-      # That is usual for a group that is installed again. The delay lets pod 0 start if it was a later master.
-      if [[ $SHARED_SUPERVISORS && $last_master == "$OWN_NAME" && $files ]] && ((++outdated % 11 == 0)); then bash "${0%/*}/remind.sh"; fi
+      # Supervisors of 1.3.0 need that when a group is installed again. The delay lets pod 0 start if it was a later master.
+      if [[ $SHARED_SUPERVISORS && ! $group_mode && $last_master == "$OWN_NAME" && $files ]] && ((++outdated % 11 == 0)); then bash "${0%/*}/remind.sh"; fi
       ;;
     *) [ "$replies" = "${shown:-}" ] || echo "Waiting for a role from a majority of the supervisors:"$'\n'"$replies" ;;
   esac
   shown=$replies && sleep 1
 done
+if [ "$answer" = master ]; then
+  note_start $((epoch > last_epoch ? epoch : last_epoch)) master
+elif [[ $has_data == 1 && $last_master && ! $noted_role ]]; then
+  # The record is about to get an epoch that the data do not have yet.
+  if [ "$(identity "$last_master")" = "$(identity "$OWN_NAME")" ]; then note_start "$last_epoch" master; else note_start "$last_epoch" replica; fi
+fi
+save_record
+save_note
 # Without a master, the record is left to the readiness probe, which needs the file.
-if [[ $master ]]; then save_record; else : >>"$record"; fi
+: >>"$record"
 
 # With appendonly, the server would ignore a snapshot and start empty. It converts one of this name.
-if [[ $(<"$config/persistence") == aof && $files == */dump.rdb ]]; then
+if [[ $persistence == aof && $files == */dump.rdb ]]; then
   cat "$data/dump.rdb" >"$data/snapshot.new" && sync "$data/snapshot.new" && mv "$data/snapshot.new" "$data/appendonly.aof" || exit
 fi
 [ "$answer" = replica ] || master=
-read -r state link_host link_port <<<"$detail"
-case $state in
+read -r start link_host link_port <<<"$detail"
+case $start in
   link | unassigned) master='' options=(--replicaof "$link_host" "$link_port") ;;
   stopped) # The supervisors subtract the million when this source may write again.
+    echo "This group refuses writes: it is a stopped source, or its volumes do not show whether it was a standby. Give it a role with 'sentinel standby promote' or 'follow'."
     while read -r name value _; do
       case $name in min-replicas-to-write) least=$value ;; min-replicas-max-lag) lag=$value ;; esac
     done <"$config/redis.conf"
@@ -45,5 +61,6 @@ esac
 server=$(command -v valkey-server) || { server=redis-server && unset ZONE; }
 # The image of Redis 8 loads its modules in the entrypoint, which this script replaces.
 for module in ${1:+"$1"/*.so}; do if [ -s "$module" ]; then options+=(--loadmodule "$module"); fi; done
-: >"${TMPDIR:-/tmp}/start"
+: >"$waiting"
+: >"$chosen"
 MASTER=$master launch redis-pod.conf "$server" "$config/redis.conf" "${options[@]}" -

@@ -157,6 +157,7 @@ wait-replicas {{ .Values.replica.minReplicasToWrite }}
 redis.conf: | {{- include "ha.redisConf" $root | nindent 2 }}
 redis-pod.conf: | {{- include "ha.redisPodConf" $root | nindent 2 }}
 persistence: {{ include "ha.persistence" $root }}
+server: {{ if include "ha.isBundled" $root }}bundled{{ else if include "ha.isLossless" $root }}lossless{{ else }}guarded{{ end }}
 {{- else if eq (last .) "sentinel" -}}
 sentinel.conf: | {{- include "ha.sentinelConf" $root | nindent 2 }}
 sentinel-pod.conf: | {{- include "ha.sentinelPodConf" $root | nindent 2 }}

@@ -8,7 +8,7 @@ Shared supervisors are no older than the default, so their groups have always ha
 {{- define "ha.maxmemoryPercent" -}}
 {{- if not (hasKey .Values "maxmemoryPercent") -}}
 {{- $name := include "ha.name" . -}}
-{{- $installed := lookup "v1" "ConfigMap" .Release.Namespace $name -}}
+{{- $installed := lookup "v1" "ConfigMap" .Release.Namespace (include "ha.configMap" .) -}}
 {{- $volume := lookup "v1" "PersistentVolumeClaim" .Release.Namespace (printf "data-%s-redis-0" $name) -}}
 {{- $percent := 0 -}}
 {{- if not (kindIs "invalid" .Values.replica.maxmemoryPercent) -}}

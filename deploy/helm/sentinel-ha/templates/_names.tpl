@@ -1,9 +1,34 @@
 {{/* Names, labels and selectors. */}}
 
-{{- define "ha.name" -}}
+{{- define "ha.wholeName" -}}
 {{- $name := .Release.Name -}}
 {{- with .Values.nameOverride }}{{ if not (contains . $name) }}{{ $name = print $name "-" . }}{{ end }}{{ end -}}
-{{ .Values.fullnameOverride | default $name | trunc 42 | trimSuffix "-" }}
+{{ .Values.fullnameOverride | default $name }}
+{{- end }}
+
+{{- define "ha.name" -}}
+{{ include "ha.wholeName" . | trunc 42 | trimSuffix "-" }}
+{{- end }}
+
+{{/*
+The name of an object without a suffix. Takes a list: the root, and the suffixes of other objects of
+its kind. The ServiceMonitor of a release "cache-proxy" must not be that of the proxies of "cache".
+No release has a dot in its name.
+*/}}
+{{- define "ha.bareName" -}}
+{{- $name := include "ha.name" (first .) -}}
+{{ $name }}{{ if regexMatch (printf "-(%s)$" (last .)) $name }}.release{{ end }}
+{{- end }}
+
+{{/* A release keeps the ConfigMap that it has, because pods may mount it. */}}
+{{- define "ha.configMap" -}}
+{{- $name := include "ha.name" . -}}
+{{- $bare := include "ha.bareName" (list . "supervisors|fixed|fixed-names") -}}
+{{- if and (ne $bare $name) (hasKey ((lookup "v1" "ConfigMap" .Release.Namespace $name).data | default dict) "common.sh") -}}
+{{ $name }}
+{{- else -}}
+{{ $bare }}
+{{- end }}
 {{- end }}
 
 {{- define "ha.appName" -}}

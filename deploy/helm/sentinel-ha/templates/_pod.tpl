@@ -131,7 +131,7 @@ nodeSelector: {{ toJson .values.nodeSelector }}
 tolerations: {{ toJson .values.tolerations }}
 securityContext: {{ include "ha.override" (list $security .values.podSecurityContext) }}
 volumes:
-  - { name: config, configMap: { name: {{ if $isLongLived }}{{ include "ha.revision" (list .root .component) }}{{ else }}{{ include "ha.name" .root }}{{ end }}, defaultMode: 0440 } }
+  - { name: config, configMap: { name: {{ if $isLongLived }}{{ include "ha.revision" (list .root .component) }}{{ else }}{{ include "ha.configMap" .root }}{{ end }}, defaultMode: 0440 } }
   - { name: supervisors, configMap: { name: {{ include "ha.name" .root }}-supervisors } }
   - { name: tmp, emptyDir: {} }
   {{- if not (include "ha.isPersistent" .values) }}

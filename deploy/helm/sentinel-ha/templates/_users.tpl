@@ -48,9 +48,11 @@ PASSWORD_{{ regexReplaceAll "\\W" . "_" | upper }}_{{ sha256sum . | trunc 4 | up
 {{- $isJob := and (include "ha.isShared" $root) (has (last .) (list "backup" "restore" "join" "leave")) }}
 {{- if include "ha.isShared" $root }}
 - name: {{ ternary "REDISCLI_AUTH" "SENTINEL_PASSWORD" (not (empty $isJob)) }}
-  valueFrom: { secretKeyRef: { name: {{ quote $external.existingSecret }}, key: {{ quote ($external.existingSecretPasswordKey | default "redis-password") }} } }
+  valueFrom: { secretKeyRef: { name: {{ quote $external.existingSecret }}, key: {{ quote ($external.existingSecretPasswordKey | default "redis-password") }}{{ if eq (last .) "leave" }}, optional: true{{ end }} } }
 {{- end }}
-{{- if $isJob }}
+{{- /* An uninstall must not wait for a Secret that is gone. */}}
+{{- if eq (last .) "leave" }}
+{{- else if $isJob }}
 {{ include "ha.passwordVariable" (list $root "MASTER_PASSWORD") }}
 {{- else if not (and $secret (eq (last .) "proxy")) }}
 {{ include "ha.passwordVariable" (list $root "REDISCLI_AUTH") }}
@@ -146,6 +148,7 @@ masterauth "${REDISCLI_AUTH}"
 auth-user supervisor
 auth-pass "${SUPERVISOR_PASSWORD}"
 {{- else -}}
+auth-user ""
 auth-pass "{{ if .Values.auth.enabled }}${MASTER_PASSWORD}{{ end }}"
 {{- end }}
 quorum {{ .Values.sentinel.quorum }}

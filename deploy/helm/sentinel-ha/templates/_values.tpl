@@ -70,9 +70,13 @@ defaults of an older chart, so a value that was added later may be absent with i
 {{ if and (.Values.proxy).enabled (include "ha.hasData" .) }}true{{ end }}
 {{- end }}
 
-{{/* Shared supervisors may not label the pods of other namespaces. */}}
+{{- define "ha.createsRoles" -}}
+{{ if dig "create" true (.Values.rbac | default dict) }}true{{ end }}
+{{- end }}
+
+{{/* The supervisors need a Role to label the master's pod, and shared ones get none. */}}
 {{- define "ha.hasMasterService" -}}
-{{ if and .Values.sentinel.masterService.enabled (include "ha.hasData" .) (not (include "ha.isShared" .)) }}true{{ end }}
+{{ if and (include "ha.createsRoles" .) .Values.sentinel.masterService.enabled (include "ha.hasData" .) (not (include "ha.isShared" .)) }}true{{ end }}
 {{- end }}
 
 {{/* Only a cluster passes a new group on to all its members. */}}

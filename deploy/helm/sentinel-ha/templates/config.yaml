@@ -20,7 +20,7 @@
 # For jobs, and for pods of chart 1.2.0 or earlier, which have no ConfigMap of their revision.
 apiVersion: v1
 kind: ConfigMap
-{{ include "ha.metadata" (dict "root" . "annotations" (dict "sentinelha.io/maxmemory-percent" (include "ha.maxmemoryPercent" .))) }}
+{{ include "ha.metadata" (dict "root" . "name" (include "ha.configMap" .) "annotations" (dict "sentinelha.io/maxmemory-percent" (include "ha.maxmemoryPercent" .))) }}
 data: {{- toYaml $files | nindent 2 }}
   {{- if include "ha.isShared" . }}
   join.conf: | {{- include "ha.joinConf" . | nindent 4 }}
@@ -29,11 +29,13 @@ data: {{- toYaml $files | nindent 2 }}
     {{ include "ha.supervisors" . }}
   {{- (.Files.Glob "scripts/*").AsConfig | nindent 2 }}
 ---
-# Not part of a revision, so that scaling the supervisors restarts no other pods.
+# Not part of a revision, so that scaling restarts no other pods.
 apiVersion: v1
 kind: ConfigMap
 {{ include "ha.metadata" (dict "root" . "suffix" "supervisors") }}
 data:
+  pods: |
+    {{ .Values.replica.replicaCount }}
   supervisors: |
     {{ include "ha.supervisors" . }}
 {{- $revisions := dict }}

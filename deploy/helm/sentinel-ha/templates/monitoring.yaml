@@ -2,7 +2,7 @@
 {{- $metrics := .Values.metrics }}
 {{- $rule := $metrics.prometheusRule | default dict }}
 {{- $monitors := dict }}
-{{- if not (include "ha.isShared" .) }}{{ $_ := set $monitors $name (list "sentinel" "http") }}{{ end }}
+{{- if not (include "ha.isShared" .) }}{{ $_ := set $monitors (include "ha.bareName" (list . "proxy|metrics")) (list "sentinel" "http") }}{{ end }}
 {{- if include "ha.hasProxy" . }}{{ $_ := set $monitors (print $name "-proxy") (list "proxy" "http") }}{{ end }}
 {{- if and $metrics.enabled (include "ha.hasData" .) }}
 {{- $_ := set $monitors (print $name "-metrics") (list "metrics" "metrics") }}
@@ -30,7 +30,7 @@ spec:
 ---
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
-{{ include "ha.metadata" (dict "root" . "labels" $rule.additionalLabels) }}
+{{ include "ha.metadata" (dict "root" . "name" (include "ha.bareName" (list . "backup|labels")) "labels" $rule.additionalLabels) }}
 spec: {{- .Files.Get "files/rules.yml" | nindent 2 }}
 {{- end }}
 {{- if and $rule.alertLabels (include "ha.hasData" .) }}

@@ -6,10 +6,10 @@ apiVersion: v1
 kind: ServiceAccount
 {{ include "ha.metadata" (dict "root" . "name" $subject "annotations" $account.annotations) }}
 {{- end }}
-{{- if and (eq $subject "default") (or (include "ha.hasDiscovery" .) (include "ha.hasMasterService" .)) }}
+{{- if and (eq $subject "default") (include "ha.createsRoles" .) (or (include "ha.hasDiscovery" .) (include "ha.hasMasterService" .)) }}
 {{- fail "every pod of the namespace would get the supervisors' permissions: set serviceAccount.name, or serviceAccount.create=true" }}
 {{- end }}
-{{- if include "ha.hasDiscovery" . }}
+{{- if and (include "ha.hasDiscovery" .) (include "ha.createsRoles" .) }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
@@ -23,11 +23,12 @@ kind: RoleBinding
 roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: {{ $name }}-discovery }
 subjects: [{ kind: ServiceAccount, name: {{ $subject }}, namespace: {{ quote .Release.Namespace }} }]
 {{- end }}
-{{- if include "ha.hasMasterService" . }}
+{{- if and (include "ha.hasMasterService" .) (include "ha.createsRoles" .) }}
+{{- $role := include "ha.bareName" (list . "discovery") }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
-{{ include "ha.metadata" (dict "root" .) }}
+{{ include "ha.metadata" (dict "root" . "name" $role) }}
 rules:
   - { apiGroups: [""], resources: [pods], verbs: [list] }
   - apiGroups: [""]
@@ -41,7 +42,7 @@ rules:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-{{ include "ha.metadata" (dict "root" .) }}
-roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: {{ $name }} }
+{{ include "ha.metadata" (dict "root" . "name" $role) }}
+roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: {{ $role }} }
 subjects: [{ kind: ServiceAccount, name: {{ $subject }}, namespace: {{ quote .Release.Namespace }} }]
 {{- end }}

@@ -42,13 +42,14 @@ spec:
 {{- end }}
 {{- /* "kubectl apply" would run the hook at once. */}}
 {{- if dig "leaveHook" (include "ha.seesCluster" .) $external }}
-{{- $command := list "sentinel" "remove" (include "ha.master" .) "--if-exists" "--force" "--node" $first "--yes" }}
+{{- $command := list "bash" "/config/leave.sh" "sentinel" "remove" (include "ha.master" .) "--if-exists" "--force" "--node" $first "--yes" }}
 ---
 apiVersion: batch/v1
 kind: Job
-{{ include "ha.metadata" (dict "root" . "suffix" "leave" "component" "leave" "annotations" (dict "helm.sh/hook" "pre-delete" "helm.sh/hook-delete-policy" "before-hook-creation,hook-succeeded")) }}
+{{ include "ha.metadata" (dict "root" . "suffix" "leave" "component" "leave" "annotations" (dict "helm.sh/hook" "pre-delete" "helm.sh/hook-delete-policy" "before-hook-creation,hook-succeeded,hook-failed")) }}
 spec:
   backoffLimit: 2
+  activeDeadlineSeconds: 240
   template: {{- include "ha.jobPod" (merge (dict "component" "leave" "command" $command) $job) | nindent 4 }}
 {{- end }}
 {{- end }}

@@ -9,6 +9,7 @@ import io.sentinelha.testkit.SharesCores;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -264,5 +265,46 @@ final class ChartObjectsTest {
         .doesNotContain("startupProbe");
     assertThat(manifest.get("Service", "cache-proxy").at("/spec/loadBalancerSourceRanges"))
         .hasToString("[\"10.0.0.0/8\"]");
+  }
+
+  @Test
+  void withoutRolesNoSupervisorLabelsAPod() throws IOException {
+    assertThat(Chart.render(directory, "shop", "rbac: {create: false}"))
+        .doesNotContain("rbac.authorization", "kubernetes-label-pods", "cache-master");
+  }
+
+  /** Only an object without a suffix can have the name of another release's object. */
+  @Test
+  void aReleaseNamedAfterAnObjectOfAnotherSharesNoneOrIsRefused() throws IOException {
+    String values =
+        EVERYTHING
+            .formatted("", "configuration: cluster.discovery k8s", true, "guarded")
+            .replace("{name: account}", "{}")
+            .replace("password: secret", "enabled: false");
+    List<String> taken = kindsAndNames(render(values));
+    List<String> names =
+        taken.stream()
+            .filter(id -> taken.contains(id.replaceFirst("/.*", "/cache")))
+            .map(id -> id.replaceFirst(".*/", ""))
+            .filter(name -> !name.matches("cache|.*-[0-9a-f]{10}"))
+            .toList();
+
+    assertThat(names).contains("cache-proxy", "cache-supervisors");
+    for (String name : names) {
+      assertThat(kindsAndNames(render(values + "fullnameOverride: " + name)))
+          .doesNotContainAnyElementsOf(taken);
+    }
+    assertThatIOException()
+        .isThrownBy(() -> render("{fullnameOverride: cache-tokens, auth: {password: x}}"))
+        .withMessageContaining("set auth.existingSecret");
+    assertThatIOException()
+        .isThrownBy(() -> render("fullnameOverride: " + "a".repeat(43)))
+        .withMessageContaining("needs fullnameOverride=" + "a".repeat(42));
+  }
+
+  private static List<String> kindsAndNames(Manifest manifest) {
+    return manifest.objects().stream()
+        .map(o -> o.path("kind").asText() + "/" + Manifest.name(o))
+        .toList();
   }
 }

@@ -56,6 +56,7 @@ final class ChartPod implements AutoCloseable {
     prefix.add("PATH=" + Path.of(Product.launcher()).getParent() + ":" + System.getenv("PATH"));
     prefix.addAll(List.of("CONFIG_DIR=" + directory, "DATA_DIR=" + data(), "MASTER_SET=mymaster"));
     prefix.addAll(List.of("POD=" + name, "POD_IP=" + address, "OWN_NAME=" + name + DOMAIN));
+    prefix.add("TMPDIR=" + directory);
     prefix.addAll(variables);
   }
 

@@ -188,6 +188,13 @@ final class ChartScriptsTest {
               .contains("6379=zone0", "6379=zone1", "6379=zone2");
         });
 
+    ChartPod asked = supervisors.get(0);
+    asked.call("acl setuser hook on nopass +sentinel|start-role");
+    String question = "--user hook sentinel start-role mymaster a-1.b:6379";
+    assertThat(asked.call(question)).startsWith("replica");
+    assertThat(asked.call(question + " volume host=a-1.b,server=guarded,state=leading"))
+        .startsWith("NOPERM");
+
     String id = "f".repeat(40);
     first.call(
         "publish __sentinel__:hello 127.0.2.9,26379,%s,0,mymaster,127.0.1.1,6379,0".formatted(id));
@@ -218,15 +225,17 @@ final class ChartScriptsTest {
     servers.forEach(ChartPod::close);
     for (ChartPod supervisor : supervisors) {
       supervisor.loseVolume();
+      supervisor.start();
     }
-    for (ChartPod pod : pods()) {
-      pod.start();
-    }
+    first.start();
+    third.start();
     await(
-        "the first pod refuses to start",
-        () -> assertThat(first.log()).contains("lost their state", third.name));
-    third.script("remind.sh");
-    assertThat(asOrders(readyMaster(), "get", "orders:count")).isEqualTo("2");
+        "the pods wait for the last volume",
+        () -> assertThat(first.log()).contains("waits for " + second.name + ","));
+    third.script("take-over.sh");
+    second.start();
+    assertThat(readyMaster()).isSameAs(third);
+    assertThat(asOrders(third, "get", "orders:count")).isEqualTo("2");
   }
 
   /** The chart turns the append-only file on, which would make the server ignore it. */
@@ -279,7 +288,7 @@ final class ChartScriptsTest {
   void theJoinJobPassesThePasswordOnStandardInput() throws IOException {
     assertThat(runInSharedGroup("join.sh first:6379 2"))
         .startsWith("monitor m first:6379 2 --settings - ")
-        .contains("\nauth-pass \"own\"\nquorum 2\n", "\nwrite-safety guarded\n");
+        .contains("\nauth-user \"\"\nauth-pass \"own\"\nquorum 2\n", "\nwrite-safety guarded\n");
   }
 
   @ParameterizedTest
@@ -289,7 +298,8 @@ final class ChartScriptsTest {
         "valkey-cli",
         """
         case "$REDISCLI_AUTH $*" in
-          "own "*" info server") echo run_id:abc ;;
+          "own "*" info") echo run_id:abc ;;
+          *" volume "*) echo ERR syntax error; exit 1 ;;
           "theirs "*" is-ready m cache-redis-1.shop.svc:6379 abc") echo replica 1 cache-redis-0.%s.svc 6379 ;;
           *) exit 1 ;;
         esac
@@ -400,5 +410,43 @@ final class ChartScriptsTest {
     }
 
     assertThat(runWithStub("JOB=" + job, "restore.sh m old </dev/null || :")).startsWith(output);
+  }
+
+  @Test
+  void aRecordOfAnEarlierChartIsReportedAndNeverLowered() throws IOException {
+    stub(
+        "valkey-cli",
+        "echo \"$@\" >>questions; echo replica 0 cache-redis-2.shop.svc 6379 primary@0");
+    stub("valkey-server", "");
+    Path record = Files.writeString(directory.resolve("last-master"), "7 cache-redis-2.shop.svc\n");
+    Files.writeString(directory.resolve("appendonly.aof"), "data");
+
+    runInSharedGroup("start-redis.sh");
+
+    assertThat(directory.resolve("questions"))
+        .content()
+        .contains("last 7 cache-redis-2", ",data=1,");
+    assertThat(record).hasContent("7 cache-redis-2.shop.svc");
+    assertThat(directory.resolve("last-position")).hasContent("1,primary@0,7,replica,,,,");
+  }
+
+  @Test
+  void aReplicaStartsOnlyWhenItsMastersNameNoLongerLeadsNowhere() throws IOException {
+    stub(
+        "valkey-cli",
+        """
+        case "$*" in
+          *ping) [ -e tried ] || { touch tried; exit 124; }; touch reached ;;
+          *) echo replica 1 cache-redis-2.shop.svc 6379 ;;
+        esac
+        """);
+    stub("valkey-server", "ls");
+
+    assertThat(runInSharedGroup("start-redis.sh")).contains("reached");
+  }
+
+  @Test
+  void theHookOfAnUninstallSucceedsWithoutTheSupervisors() throws IOException {
+    assertThat(runInSharedGroup("leave.sh false")).contains("sentinel remove m");
   }
 }

@@ -101,6 +101,8 @@ final class ChartUpgradeTest {
     Map.of(
             "sentinel: {masterSet: orders}",
             "set it to mymaster",
+            "fullnameOverride: kv",
+            "the name stays cache",
             "{nameOverride: kv, fullnameOverride: cache}",
             "nameOverride cannot change",
             "replica: {persistence: {existingClaim: mine}}",

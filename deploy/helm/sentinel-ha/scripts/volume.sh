@@ -1,0 +1,108 @@
+#!/bin/bash
+# What a data pod keeps on its volume beside the data, and reports to the supervisors. By these
+# reports they find the master and the role of a group that they do not know.
+# shellcheck disable=SC2034 source=deploy/helm/sentinel-ha/scripts/common.sh
+. "${0%/*}/common.sh"
+note=$data/last-position waiting=${TMPDIR:-/tmp}/start chosen=${TMPDIR:-/tmp}/chosen state=waiting
+read -r server_kind 2>/dev/null <"$config/server"
+read -r persistence 2>/dev/null <"$config/persistence"
+
+read_note() {
+  read -r saved_note 2>/dev/null <"$note"
+  if [[ $saved_note == 1,* ]]; then IFS=, read -r _ mode noted_epoch noted_role noted_id noted_previous noted_offset noted_at _ <<<"$saved_note"; fi
+}
+
+# Sets $files, $has_data and $written.
+read_files() {
+  local file size time total=0
+  files='' has_data=0 written=0
+  if [ "$server_kind" = bundled ]; then
+    if [[ -e $data/replication.view && $(<"$data/replication.view") != *$'\nview -\n'* ]]; then has_data=1; fi
+    return
+  fi
+  # Only files that the server keeps up to date count. Any replica has the snapshot of its last full sync.
+  case $persistence in
+    aof) files=$(compgen -G "$data/appendonly*" || compgen -G "$data/dump.rdb") ;;
+    rdb) files=$(compgen -G "$data/*.rdb") ;;
+  esac
+  [[ $files ]] && has_data=1 && [ "$persistence" = aof ] || return 0
+  while read -r size time; do
+    total=$((total + size)) time=${time/[.,]/}
+    if ((time > written)); then written=$time; fi
+  done < <(stat -c '%s %.3Y' "$data"/appendonly*.aof "$data"/appendonly*/*.{aof,rdb} 2>/dev/null)
+  # A server that starts empty creates its first file at once, with only a header.
+  for file in "$data"/appendonly*/*.1.base.rdb; do
+    if [ -e "$file" ] && ((written && total < 100)); then has_data=0; fi
+  done
+}
+
+# Sets $run_id and $state, and takes the position of the running server if that describes its files.
+read_server() {
+  local -A info=()
+  local key value role=replica now=${EPOCHREALTIME/[.,]/}
+  while IFS=:$'\r' read -r key value _; do info[${key:-none}]=$value; done <<<"$(own_server info)"
+  run_id=${info[run_id]} state=running position_is_current=''
+  [[ $run_id ]] || return
+  read_note
+  if [ "${info[role]}" = master ]; then role=master; elif [[ ${info[master_host]} == "${POD%-redis-*}"-link.* ]]; then role='head'; fi
+  if [[ $role != replica && ${info[connected_slaves]} -gt 0 ]]; then state=leading; fi
+  if [ "${info[loading]}" != 0 ]; then
+    return 0
+  elif [ $role = master ]; then
+    # A promotion that no replica has followed may yet be undone.
+    [[ $state == leading || $noted_role == master ]] || return 0
+  elif [[ $noted_id != "${info[master_replid]}" && $noted_id != "${info[master_replid2]}" ]]; then
+    # After a full sync, the files have the earlier data until they are rewritten.
+    [[ ${info[master_link_status]} == up && ${info[aof_rewrite_in_progress]}${info[aof_rewrite_scheduled]} == 00 ]] || return 0
+  fi
+  if [[ "$noted_id $noted_offset" != "${info[master_replid]} ${info[master_repl_offset]}" ]]; then noted_at=${now%???}; fi
+  noted_role=$role noted_id=${info[master_replid]} noted_previous=${info[master_replid2]} noted_offset=${info[master_repl_offset]}
+  position_is_current=yes
+}
+
+# Like "ask", with this pod's record of the master and its report.
+ask_role() {
+  local pods report=''
+  read -r last_epoch last_master 2>/dev/null <"$record"
+  if read -r pods 2>/dev/null <"${list%/*}/pods"; then
+    report=host=$OWN_NAME,pods=$pods,server=$server_kind,state=$state,data=$has_data,written=$written,mode=$mode
+    report+=,epoch=${noted_epoch:-$last_epoch},role=$noted_role,id=$noted_id,previous=$noted_previous,offset=$noted_offset,noted=$noted_at
+    if [ -s "$chosen" ]; then report+=,chosen=1; fi
+    # Without files, a pod that does not run has nothing to wait for.
+    if [ "$persistence" = none ] && ((SECONDS > 30)); then report+=,majority=1; fi
+  fi
+  ask "$@" ${last_master:+last "$last_epoch" "$(identity "$last_master"):6379"}
+}
+
+# replace FILE LINE. A full disk is for the server to report.
+replace() {
+  local new=$1.${0##*/}.new # The probe and the stop hook can run at the same time.
+  echo "$2" >"$new" && sync "$new" && mv "$new" "$1"
+}
+
+# No epoch is ever lowered: supervisors that have lost their state begin at 0 again.
+save_record() {
+  if [[ $group_mode ]] && ((${group_mode#*@} >= ${mode#*@} + 0)); then mode=$group_mode; fi
+  if [[ $master && "$epoch $master" != "$last_epoch $last_master" ]] && ((epoch >= last_epoch)); then replace "$record" "$epoch $master"; fi
+}
+
+save_note() {
+  local line=1,$mode,$noted_epoch,$noted_role,$noted_id,$noted_previous,$noted_offset,$noted_at
+  [ "$line" = "$saved_note" ] || replace "$note" "$line"
+}
+
+# note_start EPOCH ROLE: for a server whose position is not known yet.
+note_start() { noted_epoch=$1 noted_role=$2 noted_id='' noted_previous='' noted_offset='' noted_at=''; }
+
+# Asks whether the running server is ready, and brings the files up to date. Only stock servers have them.
+probe() {
+  read_server && read_files || return
+  ask_role is-ready "$run_id" ${ZONE:+zone "$ZONE"}
+  if [[ $answer && -s $chosen ]]; then : >"$chosen"; fi
+  [ -e "$record" ] || return 0
+  if [[ $answer =~ master|replica ]]; then
+    save_record
+    if [[ $position_is_current && $answer == "${noted_role/head/master}" ]] && ((epoch >= noted_epoch)); then noted_epoch=$epoch; fi
+  fi
+  save_note || :
+}
