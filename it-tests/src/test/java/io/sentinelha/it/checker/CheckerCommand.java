@@ -11,6 +11,7 @@ import io.sentinelha.it.checker.Implementation.StockRedis;
 import io.sentinelha.it.checker.Implementation.SupervisedRedis;
 import io.sentinelha.it.checker.NamespaceGroup.GroupSpec;
 import io.sentinelha.it.checker.RollingUpgrade.UpgradeOrder;
+import io.sentinelha.it.checker.chart.ReleaseLifeCheck;
 import io.sentinelha.it.checker.commands.CommandCheck;
 import io.sentinelha.it.checker.compare.ComparisonCheck;
 import io.sentinelha.it.checker.power.PowerCycleCheck;
@@ -352,6 +353,14 @@ public final class CheckerCommand {
       name = "power-cycle",
       description = "Stop and boot a group from 'sentinel init', and compare with redis-sentinel.")
   int powerCycle(@Mixin PowerCycleCheck check)
+      throws IOException, InterruptedException, ExecutionException {
+    return execute(check);
+  }
+
+  @Command(
+      name = "release-life",
+      description = "Install and uninstall the Helm chart, and lose volumes in between.")
+  int releaseLife(@Mixin ReleaseLifeCheck check)
       throws IOException, InterruptedException, ExecutionException {
     return execute(check);
   }

@@ -1,0 +1,85 @@
+package io.sentinelha.it.checker.chart;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.sentinelha.it.CheckedCommand;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/** The objects that {@code helm template} makes of the chart. */
+record RenderedRelease(String namespace, List<JsonNode> objects) {
+
+  /** The checker has no YAML parser, so a second chart converts the output. */
+  private static final String TO_JSON =
+      """
+      {{- range .Files.Get "objects" | splitList "\\n---\\n" }}
+      ---
+      {{ print . "\\n" | fromYaml | toJson }}
+      {{- end }}
+      """;
+
+  static String helm() {
+    return Objects.requireNonNullElse(System.getenv("HELM"), "helm");
+  }
+
+  /** The release has the name of its namespace. */
+  static RenderedRelease render(Path chart, String namespace, String values, Path directory)
+      throws IOException {
+    Path converter = directory.resolve(namespace + "-rendered");
+    Files.writeString(
+        Files.createDirectories(converter.resolve("templates")).resolve("json.yaml"), TO_JSON);
+    Files.writeString(
+        converter.resolve("Chart.yaml"), "{apiVersion: v2, name: json, version: 1.0.0}");
+    Files.writeString(
+        converter.resolve("objects"),
+        CheckedCommand.run(
+            directory,
+            helm(),
+            "template",
+            namespace,
+            "" + chart,
+            "-n",
+            namespace,
+            "--set",
+            values));
+    ObjectMapper json = new ObjectMapper();
+    List<JsonNode> objects = new ArrayList<>();
+    for (String line : CheckedCommand.run(converter, helm(), "template", ".").lines().toList()) {
+      if (line.startsWith("{")) {
+        objects.add(json.readTree(line));
+      }
+    }
+    return new RenderedRelease(namespace, objects);
+  }
+
+  /** The spec of a component's pods. */
+  JsonNode pod(String component) {
+    return objects.stream()
+        .map(object -> object.at("/spec/template"))
+        .filter(
+            pod ->
+                pod.at("/metadata/labels/app.kubernetes.io~1component").asText().equals(component))
+        .findFirst()
+        .orElseThrow()
+        .path("spec");
+  }
+
+  /** The files of the ConfigMaps that a pod mounts. */
+  Map<String, String> filesOf(JsonNode pod) {
+    List<JsonNode> names =
+        pod.findValues("configMap").stream().map(map -> map.path("name")).toList();
+    Map<String, String> files = new HashMap<>();
+    objects.stream()
+        .filter(object -> object.path("kind").asText().equals("ConfigMap"))
+        .filter(object -> names.contains(object.at("/metadata/name")))
+        .flatMap(object -> object.path("data").properties().stream())
+        .forEach(file -> files.put(file.getKey(), file.getValue().asText()));
+    return files;
+  }
+}
