@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
@@ -26,7 +28,20 @@ final class CommandLinePageTest {
 
       `sentinel COMMAND --help` prints the same text. The commands that connect to a supervisor share
       the connection options, which are listed only under [`sentinel status`](#sentinel-status).
+
+      [`sentinel`](#sentinel) lists all exit statuses. Below each other command, this page shows only
+      those that have a more specific meaning there.
       """;
+
+  /** These mean what the list under "sentinel" says. */
+  private static final Map<String, String> COMMON_STATUSES =
+      Map.of(
+          "0", "success",
+          "1", "failed or rejected; the reason is on standard error",
+          "2", "invalid command line",
+          "3", "no master with that name is monitored",
+          "4", "the supervisor cannot be reached",
+          "7", "authentication failed, or the user lacks a permission");
 
   @Test
   void pageMatchesTheHelpTexts() throws IOException {
@@ -46,6 +61,9 @@ final class CommandLinePageTest {
     if (!spec.qualifiedName().equals("sentinel status")) {
       hideConnectionOptions(spec);
     }
+    if (spec.parent() != null) {
+      hideCommonStatuses(spec);
+    }
     spec.usageMessage().autoWidth(false).width(WIDTH);
     String help =
         command
@@ -58,6 +76,15 @@ final class CommandLinePageTest {
     command.getSubcommands().values().stream()
         .filter(subcommand -> !subcommand.getCommandSpec().helpCommand())
         .forEach(subcommand -> append(subcommand, page));
+  }
+
+  private static void hideCommonStatuses(CommandSpec spec) {
+    Map<String, String> own = new LinkedHashMap<>(spec.usageMessage().exitCodeList());
+    own.entrySet().removeAll(COMMON_STATUSES.entrySet());
+    spec.usageMessage().exitCodeList(own);
+    if (own.isEmpty()) {
+      spec.usageMessage().exitCodeListHeading("");
+    }
   }
 
   private static void hideConnectionOptions(CommandSpec spec) {
