@@ -16,7 +16,7 @@ theme:
   font: false # Load nothing from other hosts.
   icon:
     logo: material/database-sync
-  features: [navigation.sections, navigation.footer, search.highlight]
+  features: [navigation.footer, search.highlight]
   palette:
     - media: '(prefers-color-scheme: light)'
       scheme: default
@@ -25,6 +25,7 @@ theme:
       scheme: slate
       primary: blue grey
 extra_css: [manual.css]
+extra_javascript: [moved.js]
 
 plugins:
   - search:

@@ -10,6 +10,7 @@ from mkdocs.structure.files import File, InclusionLevel
 ROOT = Path(__file__).resolve().parent.parent
 PAGES = ["*.md", "docs/*.md", "deploy/README.md", "deploy/helm/*/README.md", "examples/README.md"]
 IMAGES = "docs/images/*"
+NOT_SEARCHED = "---\nsearch:\n  exclude: true\n---\n"
 LINK = re.compile(r"\]\((?![a-z]+:|#)([^)#]+)")
 
 
@@ -30,15 +31,21 @@ def on_files(files, config):
     for path in sorted(targets):
         # A target that does not exist gets no page, so MkDocs reports the link.
         if not files.get_file_from_path(path) and (ROOT / path).exists():
-            files.append(
-                File.generated(
-                    config, source_page(path), content=show(path), inclusion=InclusionLevel.NOT_IN_NAV
-                )
-            )
+            files.append(unlisted(config, source_page(path), show(path)))
+    for path, anchor, target in moves():
+        if not anchor:
+            note = f'# Moved\n\n<span class="moved-page">This page has [moved]({target}).</span>\n'
+            files.append(unlisted(config, path, NOT_SEARCHED + note))
 
 
 def on_page_markdown(markdown, page, config, files):
     here = page.file.src_uri
+    # These are ordinary links, so the strict build checks their targets.
+    markdown += "\n\n" + "".join(
+        f'<span class="moved" id="{anchor}" data-search-exclude>This section has [moved]({target}).</span>'
+        for path, anchor, target in moves()
+        if path == here and anchor
+    )
 
     def redirect(link):
         target = source_page(resolve(here, link[1]))
@@ -81,6 +88,16 @@ def indent_lists(markdown):
     return "\n".join(lines)
 
 
+def moves():
+    """Yields each old page, its anchor unless the whole page has moved, and the new place."""
+    for page, anchor, target in re.findall(r"(?m)^([\w.-]+)#?(\S*) (\S+)$", read("site/moved.txt")):
+        yield "docs/" + page, anchor, target
+
+
+def unlisted(config, path, content):
+    return File.generated(config, path, content=content, inclusion=InclusionLevel.NOT_IN_NAV)
+
+
 def source_page(path):
     """MkDocs skips names that begin with a dot."""
     return "source/" + path.lstrip(".") + ".md"
@@ -95,7 +112,7 @@ def show(path):
         body = f"This directory of the repository has these files:\n\n```\n{text}\n```"
     else:
         body = f"````{target.suffix[1:]}\n{read(path)}\n````"
-    return f"---\nsearch:\n  exclude: true\n---\n# {path}\n\n{body}\n"
+    return f"{NOT_SEARCHED}# {path}\n\n{body}\n"
 
 
 def resolve(page, link):

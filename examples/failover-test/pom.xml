@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Install local-group as docs/application-tests.md shows. Then copy this folder anywhere and run "mvn test". -->
+<!-- Install local-group as the last section of docs/clients.md shows. Then copy this folder anywhere and run "mvn test". -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.sentinelha.example</groupId>

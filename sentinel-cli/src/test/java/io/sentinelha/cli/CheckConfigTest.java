@@ -204,7 +204,7 @@ final class CheckConfigTest {
   /** Returns the first code block below a heading of the security page. */
   private static String example(String heading) throws Exception {
     String page = Files.readString(Path.of("..", "docs", "security.md"));
-    return page.substring(page.indexOf("\n### " + heading + "\n")).split("```")[1];
+    return page.substring(page.indexOf("\n### " + heading + "\n")).split("```\\w*")[1];
   }
 
   @ParameterizedTest
