@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 final class TranscriptsTest {
 
-  private static final Pattern TRANSCRIPT =
+  static final Pattern TRANSCRIPT =
       Pattern.compile("(?s)(<!-- transcript: ([\\w-]+) -->\n```\\w+\n)(.*?)```");
 
   private final SoftAssertions softly = new SoftAssertions();
@@ -64,7 +64,7 @@ final class TranscriptsTest {
         present.equals(wanted) ? block.group() : block.group(1) + fresh + "```");
   }
 
-  private static List<Path> pages() throws IOException {
+  static List<Path> pages() throws IOException {
     List<Path> pages = new ArrayList<>(List.of(CheckedCommand.ROOT.resolve("README.md")));
     try (Stream<Path> files = Files.list(CheckedCommand.ROOT.resolve("docs"))) {
       files.filter(file -> file.toString().endsWith(".md")).forEach(pages::add);
