@@ -150,6 +150,19 @@ final class StockMemoryTest {
   }
 
   @Test
+  void aMasterThatKeptRunningOutranksTheLargerFileOfItsPredecessor() {
+    world.supervisor(1).kill();
+    replaceIsolatedMaster();
+    List.of(first, third, world.supervisor(2), world.supervisor(3)).forEach(SimulatedHost::kill);
+    world.network.heal();
+    List.of(first, third, world.supervisor(1), world.supervisor(2)).forEach(SimulatedHost::restart);
+    world.run(15_000);
+
+    assertThat(first.promotions).isZero();
+    group.assertRecovers();
+  }
+
+  @Test
   void aMachineRebootsWhileAnotherIsDown() {
     List.of(second, third, world.supervisor(2), world.supervisor(3)).forEach(SimulatedHost::kill);
     second.restart();

@@ -83,11 +83,17 @@ record RedisRecovery(MonitoredMaster master) {
 
   private boolean isBetterThanFile(DataNode node, DataNode fromFile) {
     Optional<MasterReport> last = new RedisRanks(master).lastReport();
-    if (hasEveryConfirmedWrite(node)) {
+    if (hasEveryConfirmedWrite(node) || coversRunningMaster(node)) {
       return true;
     }
     return !hasCompleteFile(fromFile)
         && last.map(report -> isCurrent(node, report)).orElse(keys(node) >= keys(fromFile));
+  }
+
+  /** A master that kept running is as complete as its file would be after a restart. */
+  private boolean coversRunningMaster(DataNode node) {
+    return new RedisWitnesses(master).isWitness(master.node())
+        && new RedisRanks(master).covers(node, master.node());
   }
 
   private boolean wasConfirmedOnlyByWitnesses(MasterReport last) {
