@@ -134,9 +134,10 @@ public final class StockRun implements SimulationObserver {
         return;
       }
     }
+    boolean areKept = world.servers().stream().anyMatch(s -> writes.missingOn(s).isEmpty());
     throw new InvariantViolation(
         world,
-        RECOVERS,
+        areKept ? RECOVERS : KEPT,
         world.servers().stream().map(SimulatedDataServer::describe).toList().toString());
   }
 }
