@@ -2,11 +2,9 @@ package io.sentinelha.core.engine.failover;
 
 import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.model.DataNode;
-import io.sentinelha.core.engine.model.LastInfo;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.quorum.view.Report;
 import io.sentinelha.quorum.view.Term;
-import java.util.List;
 import java.util.Optional;
 
 /** How a group's failover stops the old master from confirming writes. */
@@ -27,18 +25,18 @@ public enum Fencing {
     if (!master.settings().isLossless()) {
       return NONE;
     }
-    List<Optional<Report>> reports =
-        master.nodes().stream()
-            .map(DataNode::info)
-            .filter(info -> info.receivedAt() != EngineTime.NEVER && !info.isLoading())
-            .map(LastInfo::report)
-            .toList();
-    if (reports.isEmpty() || reports.contains(Optional.<Report>empty())) {
-      return REDIS;
+    Fencing weakest = REDIS; // Until a server has reported.
+    for (DataNode node : master.nodes()) {
+      if (hasReported(node)) {
+        Optional<Report> report = node.info().report();
+        if (report.isEmpty()) {
+          return REDIS;
+        }
+        weakest =
+            weakest == FENCE_COMMAND || report.get().id().isEmpty() ? FENCE_COMMAND : PROMISES;
+      }
     }
-    return reports.stream().anyMatch(r -> r.orElseThrow().id().isEmpty())
-        ? FENCE_COMMAND
-        : PROMISES;
+    return weakest;
   }
 
   /** Whether the group's failovers are view changes, in which the servers' ranks decide. */
@@ -49,17 +47,25 @@ public enum Fencing {
 
   /** Whether the servers have made promises, so that only a view change makes a master. */
   public static boolean isManaged(MonitoredMaster master) {
-    return hasPromised(master.node())
-        || (master.settings().isLossless()
-            && master.replicas().stream().anyMatch(Fencing::hasPromised));
+    if (master.settings().isLossless()) {
+      for (DataNode replica : master.replicas()) {
+        if (hasPromised(replica)) {
+          return true;
+        }
+      }
+    }
+    return hasPromised(master.node());
   }
 
   /** Unlike {@link #REDIS}, this is false while no server has reported. */
   static boolean hasStockServers(MonitoredMaster master) {
     return master.settings().isLossless()
         && of(master) == REDIS
-        && master.nodes().stream()
-            .anyMatch(n -> n.info().receivedAt() != EngineTime.NEVER && !n.info().isLoading());
+        && master.nodes().stream().anyMatch(Fencing::hasReported);
+  }
+
+  private static boolean hasReported(DataNode node) {
+    return node.info().receivedAt() != EngineTime.NEVER && !node.info().isLoading();
   }
 
   static boolean hasPromised(DataNode node) {
