@@ -3,6 +3,7 @@ package io.sentinelha.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.testkit.NeedsLinux;
+import io.sentinelha.testkit.TestAuthority;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -41,6 +42,23 @@ final class CheckConfigTest {
             "ok: " + file + " watches 1 masters",
             "orders at 127.0.0.1:6379, quorum 2, down after 5000 ms, failover timeout 180000 ms");
     assertThat(file).hasContent(before);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"server", "sentinel"})
+  void certificatesAreRelativeToDir(String type) throws Exception {
+    TestAuthority own = TestAuthority.loopback(folder, "node");
+    Path file =
+        config(
+            "tls-port 6380\ntls-auth-clients no\ntls-cert-file %s\ntls-key-file %s\ndir %s\n"
+                .formatted(
+                    folder.relativize(own.certificateFile()),
+                    folder.relativize(own.keyFile()),
+                    folder));
+
+    CliResult outcome = CliResult.of("check-config", "--type", type, file.toString());
+
+    assertThat(outcome.status()).as(outcome.err()).isZero();
   }
 
   @Test

@@ -7,12 +7,16 @@ import io.sentinelha.resp.config.Setting;
 import io.sentinelha.resp.config.Settings;
 import io.sentinelha.resp.config.TextSetting;
 import io.sentinelha.resp.server.CommandRegistry;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
@@ -63,6 +67,7 @@ public final class TlsSettings {
   private volatile @Nullable SslContext context;
   private List<Long> state = List.of();
   private long ticks;
+  private Supplier<Optional<Setting>> directory = Optional::empty;
 
   private @Nullable SslContext clientContext;
 
@@ -72,6 +77,7 @@ public final class TlsSettings {
   TlsSettings() {}
 
   void register(CommandRegistry registry) {
+    directory = () -> Optional.ofNullable(registry.server().settings().find("dir"));
     registry.setting(port.fixed());
     registry.setting(userField);
     settings.forEach(setting -> registry.setting(setting).onChange(this::changed));
@@ -98,9 +104,27 @@ public final class TlsSettings {
   /** A snapshot of the directives. */
   public TlsFiles files() {
     Map<String, String> values = new LinkedHashMap<>();
-    settings.forEach(setting -> values.put(setting.name(), setting.get()));
+    settings.forEach(setting -> values.put(setting.name(), resolved(setting)));
     values.put(TlsFiles.VERIFY_HOSTNAMES, verifiesHostnames ? "yes" : "no");
     return new TlsFiles(values, serverNeedsJdk);
+  }
+
+  /**
+   * As in Redis, a path is relative to {@code dir}. The working directory is the fallback, because
+   * earlier releases looked only there.
+   */
+  private String resolved(Setting setting) {
+    String value = setting.get();
+    boolean isPath = setting.name().endsWith("-file") || setting.name().endsWith("-dir");
+    if (!isPath || value.isEmpty()) {
+      return value;
+    }
+    return directory
+        .get()
+        .map(dir -> Path.of(dir.get()).resolve(value))
+        .filter(Files::exists)
+        .map(Path::toString)
+        .orElse(value);
   }
 
   /** Sets whether the certificate on a new outgoing connection must name the host dialled. */
