@@ -95,6 +95,11 @@ public record ServerVersion(Product product, int series, String number, boolean 
     return series <= (product == Product.VALKEY ? NEWEST_KNOWN_VALKEY : NEWEST_KNOWN_REDIS);
   }
 
+  /** Whether it has the command ACL, which came with Redis 6. */
+  public boolean hasUsers() {
+    return product != Product.REDIS || series >= 600;
+  }
+
   /** Whether it loads its append-only file with the rights of the user {@code default}. */
   public boolean checksRightsInAof() {
     return product == Product.VALKEY

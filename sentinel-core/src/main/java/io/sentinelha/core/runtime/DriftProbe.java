@@ -6,6 +6,7 @@ import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.core.info.NodeFacts;
+import io.sentinelha.core.info.ServerVersion;
 import io.sentinelha.core.link.Answer;
 import io.sentinelha.core.status.Finding;
 import io.sentinelha.core.status.FindingCode;
@@ -298,9 +299,11 @@ final class DriftProbe {
 
   private CompletableFuture<NodeReplies> ask(
       NodeView node, boolean withUsers, Consumer<Refusal> onFailure) {
+    boolean hasUsers =
+        NodeFacts.of(node).server().version().map(ServerVersion::hasUsers).orElse(true);
     return query(node, SETTINGS, onFailure)
         .thenCombine(
-            withUsers
+            withUsers && hasUsers
                 ? query(node, USERS, onFailure)
                 : CompletableFuture.completedFuture(List.<String>of()),
             (pairs, users) -> {

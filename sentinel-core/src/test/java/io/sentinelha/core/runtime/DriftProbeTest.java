@@ -130,4 +130,17 @@ final class DriftProbeTest {
         .hasSize(GROUPS)
         .allMatch(text -> text.contains("cannot run ACL and CONFIG"));
   }
+
+  @Test
+  void redis5HasNoUsersToCompare() {
+    EngineFixture engine = EngineFixture.fresh();
+    engine.connect(EngineFixture.MASTER);
+    engine.answerInfo(EngineFixture.MASTER, "role:master\r\nredis_version:5.0.14");
+    reply.complete(new Answer<>(Optional.empty(), Optional.of("ERR unknown command")));
+    probe
+        .refresh(engine.view(), List.of(engine.master()), AGE_MILLIS, () -> Observations.NONE)
+        .join();
+
+    assertThat(unchecked()).anyMatch(text -> text.endsWith("cannot run CONFIG there"));
+  }
 }
