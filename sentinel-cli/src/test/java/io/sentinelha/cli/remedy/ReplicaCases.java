@@ -51,7 +51,11 @@ final class ReplicaCases {
     group.start();
     group.server(1).send("CLIENT PAUSE 600000 WRITE");
     group.server(0).send("SET key value");
-    group.see(REPLICA_BEHIND).follow("wait", () -> group.server(1).send("CLIENT UNPAUSE"));
+    group.see(REPLICA_BEHIND).paste();
+    group.set("down-after-milliseconds 10000");
+    group.server(1).send("CLIENT PAUSE 600000 WRITE");
+    group.see(REPLICA_BEHIND, "does not answer").paste();
+    group.awaitHealthy();
   }
 
   @Ends(

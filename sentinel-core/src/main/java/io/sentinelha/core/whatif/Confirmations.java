@@ -188,18 +188,31 @@ public final class Confirmations {
     }
     long longestLag =
         Math.min(BEHIND_MILLIS / 1_000, master.settings().enforcedGuard().maxLagSeconds());
-    long overdue = master.node().infoAt() - BEHIND_MILLIS;
     return Optional.ofNullable(attached.get(replica.address()))
-        .filter(
-            line ->
-                line.lagSeconds() > longestLag
-                    || samples()
-                        .anyMatch(s -> s.at() <= overdue && s.offset() > confirmed(replica)))
+        .filter(line -> line.lagSeconds() > longestLag || lacksOverdueWrites(replica))
         .map(
             any ->
                 confirmsFromDisk(replica) && isRewriting(replica)
                     ? "confirms no write until it has rewritten its append-only file"
                     : "has not confirmed the writes of the last seconds");
+  }
+
+  /**
+   * Whether a replica still sends its master heartbeats, but neither applies writes nor answers on
+   * an open connection. CLIENT PAUSE does that, because the pings queue up behind a hello.
+   */
+  public boolean seemsPaused(NodeView replica) {
+    ListedReplica line = attached.get(replica.address());
+    return replica.link().connected()
+        && !answers(replica)
+        && line != null
+        && line.hasAcknowledgedIn(1)
+        && lacksOverdueWrites(replica);
+  }
+
+  private boolean lacksOverdueWrites(NodeView replica) {
+    long overdue = master.node().infoAt() - BEHIND_MILLIS;
+    return samples().anyMatch(s -> s.at() <= overdue && s.offset() > confirmed(replica));
   }
 
   private Optional<String> unproven(NodeView replica) {

@@ -26,7 +26,13 @@ final class ReplicaFindings {
     boolean isStable = !master.node().isDown() && !master.isFailingOver() && replica.infoAt() >= 0;
     Optional<Finding> otherGroup = LosslessFindings.otherGroup(master, replica);
     Optional<Finding> found = Optional.empty();
-    if (replica.isDown()) {
+    if (isStable
+        && facts.confirmations().seemsPaused(replica)
+        && Rejections.of(facts, replica).isEmpty()) {
+      found =
+          Optional.of(
+              stalled(facts, replica, "does not answer, and lacks the writes of the last seconds"));
+    } else if (replica.isDown()) {
       found = Optional.of(down(facts, replica).from(failingSince(replica)));
     } else if (otherGroup.isPresent()) {
       found = otherGroup;
@@ -66,7 +72,7 @@ final class ReplicaFindings {
                     .confirmations()
                     .stall(replica)
                     .filter(any -> isStable)
-                    .map(why -> stalled(replica, why)))
+                    .map(why -> stalled(facts, replica, why)))
         .map(f -> f.about(replica.address()));
   }
 
@@ -90,7 +96,7 @@ final class ReplicaFindings {
         "repair the link; until then, restart no other server that would lose its data");
   }
 
-  private static Finding stalled(NodeView replica, String why) {
+  private static Finding stalled(MasterFacts facts, NodeView replica, String why) {
     String text = "replica " + replica.address() + " is connected, but " + why;
     return Confirmations.cannotSave(replica)
         ? FindingCode.REPLICA_SAVE_FAILED.warning(
@@ -98,7 +104,10 @@ final class ReplicaFindings {
             "free space on its disk, but delete none of its data files; or fix the "
                 + "error in its log")
         : FindingCode.REPLICA_BEHIND.warning(
-            text, "wait; if this lasts, check its disk, its CPU and its network");
+            text,
+            Remedy.of(
+                    "wait; if this lasts, check its disk, its CPU and its network. To end a forgotten CLIENT PAUSE: ")
+                .then(facts.commands().redis(replica.address(), "CLIENT", "UNPAUSE")));
   }
 
   /** Whether the replica has acknowledged writes since this supervisor marked it as down. */
