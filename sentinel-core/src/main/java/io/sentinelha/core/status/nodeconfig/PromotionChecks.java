@@ -29,8 +29,10 @@ public final class PromotionChecks {
 
   private final List<Item> found = new ArrayList<>();
   private final RemedyCommands commands;
+  private final List<NodeConfig> nodes;
 
-  private PromotionChecks(RemedyCommands commands) {
+  private PromotionChecks(RemedyCommands commands, List<NodeConfig> nodes) {
+    this.nodes = nodes;
     this.commands = commands;
   }
 
@@ -40,7 +42,7 @@ public final class PromotionChecks {
       RemedyCommands commands,
       Endpoint masterAddress,
       List<NodeConfig> all) {
-    PromotionChecks check = new PromotionChecks(commands);
+    PromotionChecks check = new PromotionChecks(commands, all);
     NodeConfig master =
         all.stream().filter(n -> n.address.equals(masterAddress)).findFirst().orElseThrow();
     List<NodeConfig> replicas = all.stream().filter(n -> !n.equals(master)).toList();
@@ -122,7 +124,11 @@ public final class PromotionChecks {
     ShellCommand configSet = commands.redis(node.address, "CONFIG", "SET");
     String why;
     ShellCommand remedy;
-    if (user == null || !user.isEnabled()) {
+    Optional<String> usual = workingUser(master.users.get());
+    if (namesUser && usual.isPresent() && existsNowhere(name)) {
+      why = "its masteruser '" + name + "' exists on no node";
+      remedy = configSet.with("masteruser", usual.get(), "masterauth").with(secret);
+    } else if (user == null || !user.isEnabled()) {
       why = "its masteruser '" + name + "' is missing or disabled there";
       remedy =
           namesUser
@@ -151,6 +157,24 @@ public final class PromotionChecks {
       return;
     }
     cannotConnect(FindingCode.REPLICATION_LOGIN, node, master, why, remedy);
+  }
+
+  private boolean existsNowhere(String user) {
+    return nodes.stream()
+        .flatMap(node -> node.users.stream())
+        .noneMatch(users -> users.containsKey(user));
+  }
+
+  /** The masteruser of any node, if it may replicate from a master that has these users. */
+  private Optional<String> workingUser(Map<String, AclRules> users) {
+    return nodes.stream()
+        .flatMap(node -> node.masterUser.stream())
+        .filter(
+            name ->
+                Optional.ofNullable(users.get(name))
+                    .filter(rules -> rules.isEnabled() && rules.mayReplicate())
+                    .isPresent())
+        .findFirst();
   }
 
   /** Whether the node's certificate decides its login, and not the password of a user. */

@@ -349,4 +349,19 @@ final class PrecheckTest {
         .hasSize(2)
         .allMatch(item -> item.remedy().endsWith("default '+client|unpause' '+config|rewrite'"));
   }
+
+  @Test
+  void aMistypedMasteruserIsCorrectedAndNotCreated() {
+    for (Node node : List.of(master, replica, other)) {
+      node.acl = OPEN + "; replication on #H +@all";
+      node.user = "replication";
+      node.auth = "secret";
+    }
+    other.user = "repl";
+
+    assertThat(check(master, replica, other))
+        .extracting(Precheck.Item::remedy)
+        .isNotEmpty()
+        .allMatch(remedy -> remedy.contains("CONFIG SET masteruser replication masterauth"));
+  }
 }
