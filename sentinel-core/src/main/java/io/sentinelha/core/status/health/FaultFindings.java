@@ -108,6 +108,9 @@ final class FaultFindings {
     if (!FindingCode.NO_REPLICA.is(obstacle) || !FailoverObstacles.hasEligibleReplica(master)) {
       return "no failover would happen: ";
     }
+    if (master.settings().isLossless()) {
+      return "a failover would wait for a server that has every acknowledged write: ";
+    }
     return facts.observed().isRedisSentinel()
         ? "a failover would lose writes: "
         : "a failover would wait "

@@ -241,10 +241,12 @@ record WriteFindings(
                   .formatted(used, limit),
               "delete keys, or restart the replicas with more memory and then switch over"));
     }
+    long evicted = info().keyspace().evictedKeys();
+    String loss = evicted == 0 ? "" : " more; it has already evicted " + evicted + " keys";
     return Optional.of(
         FindingCode.OUT_OF_MEMORY.critical(
-            "the master refuses writes: it has reached maxmemory (%s of %s bytes), and %s evicts nothing"
-                .formatted(used, limit, policy),
+            "the master refuses writes: it has reached maxmemory (%s of %s bytes), and %s evicts nothing%s"
+                .formatted(used, limit, policy, loss),
             Remedy.of("delete keys or, if its machine has the memory, raise the limit")
                 .withCommand(
                     commands.redis(

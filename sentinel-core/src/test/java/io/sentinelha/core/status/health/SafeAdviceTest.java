@@ -2,6 +2,7 @@ package io.sentinelha.core.status.health;
 
 import static io.sentinelha.core.status.health.GroupOfThree.FIRST;
 import static io.sentinelha.core.status.health.GroupOfThree.MASTER;
+import static io.sentinelha.core.status.health.GroupOfThree.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.engine.Endpoint;
@@ -9,6 +10,7 @@ import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.machine.EngineFixture;
 import io.sentinelha.core.status.Finding;
+import io.sentinelha.core.status.HealthReport;
 import io.sentinelha.core.status.Observations;
 import java.util.List;
 import java.util.Map;
@@ -170,5 +172,16 @@ final class SafeAdviceTest {
     assertThat(cause(facts))
         .returns("second-master", Finding::code)
         .returns(severity, Finding::severity);
+  }
+
+  @Test
+  void aLosslessGroupIsNotSaidToGiveUpWritesAfterADelay() {
+    String unsynced = "master_link_status:down master_link_down_since_seconds:-1";
+    GroupOfThree group = new GroupOfThree("guarded").set("write-safety", "lossless");
+    MasterFacts facts = group.with(FIRST, unsynced).with(SECOND, unsynced).facts();
+
+    assertThat(HealthReport.of(facts.view(), facts.now()).inOrder())
+        .extracting(Finding::text)
+        .anyMatch(text -> text.startsWith("a failover would wait for a server that has every"));
   }
 }

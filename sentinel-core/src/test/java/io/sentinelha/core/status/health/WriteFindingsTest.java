@@ -6,6 +6,7 @@ import io.sentinelha.core.engine.machine.EngineFixture;
 import io.sentinelha.core.status.Finding;
 import io.sentinelha.core.status.HealthReport;
 import io.sentinelha.core.status.HealthVerdict;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -45,6 +46,13 @@ final class WriteFindingsTest {
       })
   void aMasterThatCanStillWriteRaisesNoAlarm(String fields) {
     assertThat(verdict(fields).isWritable()).isTrue();
+  }
+
+  @Test
+  void keysThatWereEvictedAreReported() {
+    HealthVerdict verdict = verdict(FULL + "maxmemory_policy:volatile-lru evicted_keys:2001");
+
+    assertThat(verdict.cause().orElseThrow().text()).endsWith("already evicted 2001 keys");
   }
 
   private static HealthVerdict verdict(String fields) {
