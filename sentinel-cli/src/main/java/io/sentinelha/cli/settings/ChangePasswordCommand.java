@@ -9,6 +9,7 @@ import io.sentinelha.cli.client.Connection;
 import io.sentinelha.cli.client.DataGroup;
 import io.sentinelha.cli.client.ErrorReplyException;
 import io.sentinelha.cli.client.GroupAddresses;
+import io.sentinelha.cli.client.GroupStatus;
 import io.sentinelha.cli.client.Poll;
 import io.sentinelha.cli.client.ProfileUpdate;
 import io.sentinelha.cli.client.SupervisorClient;
@@ -136,9 +137,12 @@ public final class ChangePasswordCommand extends GroupChangeCommand {
     connectToSupervisors();
     PasswordSides sides = chooseSides(nodes);
     PasswordChange change = new PasswordChange(user, password);
+    List<GroupStatus.Proxy> proxies = List.of();
     if (sides.servers()) {
       change.addNodes(nodes);
-      addSupervisorLogins(change, awaitSupervisorLogins(nodes));
+      GroupLogins logins = awaitSupervisorLogins(nodes);
+      addSupervisorLogins(change, logins);
+      proxies = logins.proxiesOf(user);
     }
     if (sides.supervisors()) {
       change.addSupervisors(supervisors);
@@ -164,6 +168,12 @@ public final class ChangePasswordCommand extends GroupChangeCommand {
         .forEach((setting, where) -> plan.step("will set " + setting + " on " + where));
     if (change.isFirst() && only.isEmpty() && !sides.supervisors()) {
       plan.step("note: the supervisors get no password; --only supervisors gives them one");
+    }
+    if (!proxies.isEmpty()) {
+      plan.step(
+          "note: these proxies log in as '%s', and this command can neither change nor check their password: %s"
+              .formatted(
+                  user, proxies.stream().map(GroupStatus.Proxy::address).collect(joining(", "))));
     }
     change.addPassword().forEach(plan::change);
     change.moveLogins().forEach(plan::change);

@@ -5,7 +5,6 @@ import io.sentinelha.cli.client.CommandFailedException;
 import io.sentinelha.cli.client.Consent;
 import io.sentinelha.cli.client.DataGroup;
 import io.sentinelha.cli.client.GroupAddresses;
-import io.sentinelha.cli.client.GroupStatus;
 import io.sentinelha.cli.client.InterruptHook;
 import io.sentinelha.cli.client.MasterName;
 import io.sentinelha.cli.client.Progress;
@@ -162,15 +161,15 @@ abstract class GroupChangeCommand extends ClientCommand {
   }
 
   final GroupLogins logins(List<NodeState> nodes) {
-    return new GroupLogins(nodes, proxies(), target.access().dataNodeLogin());
+    return new GroupLogins(nodes, policyForLogins(), target.access().dataNodeLogin());
   }
 
-  private List<GroupStatus.Proxy> proxies() {
+  private GroupPolicy policyForLogins() {
     try {
-      return policy().proxies();
+      return policy();
     } catch (CommandFailedException e) {
       warn("the proxies' logins were not checked: " + e.text());
-      return List.of();
+      return GroupPolicy.of(Optional.empty());
     }
   }
 

@@ -50,7 +50,7 @@ final class GroupLogins {
   private static final List<String> OF_CONFIRMATIONS = List.of("publish", "wait");
 
   private final List<NodeState> nodes;
-  private final List<GroupStatus.Proxy> proxies;
+  private final GroupPolicy policy;
   private final Credentials operator;
 
   /** The user of each supervisor that is connected, by the first eight digits of its ID. */
@@ -61,8 +61,8 @@ final class GroupLogins {
 
   private final Map<String, Integer> connections = new HashMap<>();
 
-  GroupLogins(List<NodeState> nodes, List<GroupStatus.Proxy> proxies, Credentials operator) {
-    this.proxies = proxies;
+  GroupLogins(List<NodeState> nodes, GroupPolicy policy, Credentials operator) {
+    this.policy = policy;
     this.nodes = nodes;
     this.operator = operator;
     for (NodeState node : nodes) {
@@ -77,6 +77,14 @@ final class GroupLogins {
         connections.merge(user, 1, Integer::sum);
       }
     }
+  }
+
+  /** A proxy without a login reports the default user, and needs it only to confirm writes. */
+  List<GroupStatus.Proxy> proxiesOf(String user) {
+    return policy.proxies().stream()
+        .filter(proxy -> proxy.user().equals(user))
+        .filter(proxy -> proxy.waitReplicas() > 0 || !user.equals("default"))
+        .toList();
   }
 
   int connectionsOf(String user) {
@@ -126,11 +134,13 @@ final class GroupLogins {
         : supervisorUsers.containsValue(user)) {
       found = found.or(() -> change.supervisorsLoss(mayRetirePasswords));
     }
-    for (GroupStatus.Proxy proxy : proxies) {
-      // A proxy without a login reports the default user, and needs it only to confirm writes.
-      if (proxy.user().equals(user) && (proxy.waitReplicas() > 0 || !user.equals("default"))) {
-        found = found.or(() -> change.proxysLoss(proxy, mayRetirePasswords));
-      }
+    for (GroupStatus.Proxy proxy : proxiesOf(user)) {
+      // A proxy that the master rejects has none of the master's passwords, but may have any other.
+      boolean mayRetire =
+          policy.rejectedProxies().contains(proxy.address())
+              ? nodes.get(0).user(user).acceptsLoginsOf(before)
+              : mayRetirePasswords;
+      found = found.or(() -> change.proxysLoss(proxy, mayRetire));
     }
     if (user.equals(operator.user().orElse("default"))) {
       found = found.or(() -> change.operatorsLoss(operator.password().orElse("")));

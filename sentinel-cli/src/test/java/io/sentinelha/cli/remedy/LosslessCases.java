@@ -23,8 +23,10 @@ import static io.sentinelha.core.status.FindingCode.WRITES_UNCONFIRMED;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.cli.CliResult;
 import io.sentinelha.core.acl.StandardUser;
 import io.sentinelha.resp.client.RespClient;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -196,5 +198,26 @@ final class LosslessCases {
       client.call("SET", "key", "value");
       group.see(PROXY_REFUSED).paste();
     }
+  }
+
+  @Ends(PROXY_REFUSED)
+  static void masterWithAnOldProxyPassword(RemedyGroup group) throws Exception {
+    group.serverLines.add(
+        "user proxy on >%s %s"
+            .formatted(RemedyGroup.PASSWORD, StandardUser.PROXY.rulesOnDataNodes(false)));
+    group.start(2, 1);
+    group.server(0).send("ACL SETUSER proxy resetpass >old");
+    Daemon proxy = group.newProxy().with("masteruser proxy").start();
+    Shown refused = group.see(PROXY_REFUSED, "WRONGPASS");
+
+    assertThat(group.attempt("copy-config --only users --yes").err())
+        .contains("the password of the proxy");
+    refused.fillIn("NODE", group.server(1).address() + " --yes");
+
+    Path password = Files.writeString(group.directory.resolve("password"), "another-password");
+    CliResult change =
+        group.attempt("change-password proxy --dry-run --new-password-file " + password);
+    assertThat(change.out() + change.err())
+        .contains("nor check their password: " + proxy.address());
   }
 }

@@ -18,6 +18,9 @@ import java.util.stream.Stream;
 /** Turns the problems that proxies report into findings. */
 public final class ProxyFindings {
 
+  private static final String CORRECT_LOGIN =
+      "correct masteruser and masterauth in the proxy's file, and reload it";
+
   private ProxyFindings() {}
 
   /** The reports are by the proxy's id. */
@@ -76,9 +79,15 @@ public final class ProxyFindings {
     if (code.equals("ERR")) {
       return Remedy.of("remove the rename-command lines for PUBLISH and WAIT from the servers");
     }
+    if (code.equals("WRONGPASS")) {
+      return Remedy.of(
+              CORRECT_LOGIN
+                  + ". If the file is right, as after a failover, copy the users from a NODE that accepts it: ")
+          .then(commands.sentinel("copy-config", "--only", "users", "--from", "NODE"));
+    }
     // Any client may be the default user, so that one is given no further rights.
     if (!code.equals("NOPERM") || user.equals("default")) {
-      return Remedy.of("correct masteruser and masterauth in the proxy's file, and reload it");
+      return Remedy.of(CORRECT_LOGIN);
     }
     Stream<String> rules =
         Stream.of(StandardUser.PROXY.rulesOnDataNodes(false).split(" "))
