@@ -8,6 +8,7 @@ import static io.sentinelha.core.status.FindingCode.DISAGREEMENT;
 import static io.sentinelha.core.status.FindingCode.DISCOVERY;
 import static io.sentinelha.core.status.FindingCode.DISK;
 import static io.sentinelha.core.status.FindingCode.FEW_SUPERVISORS;
+import static io.sentinelha.core.status.FindingCode.GROUP_UNKNOWN;
 import static io.sentinelha.core.status.FindingCode.HELLO_IGNORED;
 import static io.sentinelha.core.status.FindingCode.HELLO_REJECTED;
 import static io.sentinelha.core.status.FindingCode.HELLO_UNAUTHENTICATED;
@@ -17,6 +18,7 @@ import static io.sentinelha.core.status.FindingCode.NOT_ASKED;
 import static io.sentinelha.core.status.FindingCode.NO_CLUSTER;
 import static io.sentinelha.core.status.FindingCode.NO_MAJORITY;
 import static io.sentinelha.core.status.FindingCode.NO_QUORUM;
+import static io.sentinelha.core.status.FindingCode.NO_REPLICA;
 import static io.sentinelha.core.status.FindingCode.OPEN_FILES;
 import static io.sentinelha.core.status.FindingCode.QUORUM_HIGH;
 import static io.sentinelha.core.status.FindingCode.QUORUM_LOW;
@@ -346,5 +348,23 @@ final class SupervisorCases {
         .leaving(MEMBER_DOWN)
         .follow("start the members", group.supervisor(1)::start);
     group.see(MEMBER_DOWN, names.get(2)).paste();
+  }
+
+  @Ends(value = GROUP_UNKNOWN, slow = true)
+  static void forgottenGroup(RemedyGroup group) throws Exception {
+    group.start(2, 1);
+    Daemon master = group.newLoneServer().without("requirepass").start();
+    try (RespClient hook = group.supervisor(0).connect()) {
+      RemedyGroup.eventually(
+          () -> {
+            hook.call("SENTINEL", "START-ROLE", "forgotten", master.address());
+            assertThat(group.doctor("--json").out()).contains(GROUP_UNKNOWN.wireName());
+          });
+    }
+    String monitor = "SENTINEL MONITOR forgotten 127.0.0.1 " + master.port + " 1";
+    group
+        .see(GROUP_UNKNOWN)
+        .leaving(NO_REPLICA)
+        .follow("add each group again", () -> group.supervisor(0).send(monitor));
   }
 }
