@@ -102,6 +102,7 @@ final class Tour {
     }
     run(0, "wait mymaster");
     show("doctor", DEGRADED, "doctor");
+    show("set-server", 0, "set-server mymaster slowlog-max-len 1024");
     show("set", 0, "set --all mymaster write-safety guarded");
     group.awaitReply(group.server(1), "CONFIG GET min-replicas-to-write", "1");
     run(0, "wait mymaster");
