@@ -328,11 +328,7 @@ enum GroupFault {
     }
   },
   MASTER_FAILED_OVER(
-      Harm.DEGRADED,
-      "replica-down",
-      "it was the master until the failover",
-      "SentinelReplicaDown",
-      Remedy.COMMAND) {
+      Harm.DEGRADED, "replica-down", "the former master", "SentinelReplicaDown", Remedy.COMMAND) {
     @Override
     void inject(BreakableGroup group) throws Exception {
       ServerProcess former = group.master();

@@ -11,7 +11,6 @@ import io.sentinelha.core.info.NodeFacts;
 import io.sentinelha.core.status.Finding;
 import io.sentinelha.core.status.FindingCode;
 import io.sentinelha.core.status.Remedy;
-import io.sentinelha.core.status.RoughDuration;
 import io.sentinelha.core.status.ShellCommand;
 import io.sentinelha.core.whatif.Confirmations;
 import java.util.Optional;
@@ -141,19 +140,14 @@ final class ReplicaFindings {
               + ", the address that it announces",
           "correct its replica-announce-ip and replica-announce-port, or its bind and firewall");
     }
-    String past =
+    boolean wasMaster =
         facts
             .observed()
             .lastSwitch()
             .apply(facts.master().name())
             .filter(change -> change.former().equals(at.toString()))
-            .map(
-                change ->
-                    "; it was the master until the failover, whose cause was noticed "
-                        + RoughDuration.of(change.age().toMillis())
-                        + " ago")
-            .orElse("");
-    String text = "replica " + at + " is down" + past;
+            .isPresent();
+    String text = (wasMaster ? "the former master " : "replica ") + at + " is down";
     if (facts.master().node().isDown() || Confirmations.awaitsTerm(facts.master().node())) {
       // Only a working master would show a removed replica to the supervisors again.
       return FindingCode.REPLICA_DOWN.warning(text, "start it, so that it can replace the master");
