@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import io.sentinelha.core.engine.Electorate;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.GroupSummary;
 import io.sentinelha.core.engine.HandoverRequest;
 import io.sentinelha.core.engine.LinkId;
 import io.sentinelha.core.engine.ProxyProgress;
 import io.sentinelha.core.engine.ProxyState;
+import io.sentinelha.core.engine.RestoredGroup;
 import io.sentinelha.quorum.Epoch;
 import io.sentinelha.quorum.standby.DiscardConsent;
+import io.sentinelha.quorum.standby.GroupRole;
 import io.sentinelha.quorum.standby.LinkStatus;
 import io.sentinelha.quorum.standby.RoleRecord;
 import io.sentinelha.quorum.view.Position;
@@ -38,8 +41,14 @@ final class EventTest {
           Map.entry(List.class, List.of()),
           Map.entry(Map.class, Map.of()),
           Map.entry(HandoverRequest.class, new HandoverRequest("unknown", "unknown")),
+          Map.entry(
+              GroupSummary.class,
+              new GroupSummary(Endpoint.NOWHERE, true, List.of(), List.of(), Optional.empty())),
           Map.entry(LinkId.class, new LinkId(99)),
           Map.entry(DiscardConsent.class, new DiscardConsent(1, "r", new Position("a", 1))),
+          Map.entry(
+              RestoredGroup.class,
+              new RestoredGroup(0, 1, Endpoint.NOWHERE, List.of(), GroupRole.NONE, List.of())),
           Map.entry(RoleRecord.class, RoleRecord.NONE),
           Map.entry(LinkStatus.class, LinkStatus.of(Map.of("link-state", "idle")).orElseThrow()),
           Map.entry(ProxyProgress.class, new ProxyProgress(true, 1, 1, 1)),
