@@ -182,7 +182,9 @@ final class HostResolver implements AutoCloseable {
     } catch (UnknownHostException | RuntimeException e) { // The future must always complete.
       reason = String.valueOf(e.getMessage());
     }
-    boolean isGone = found.isEmpty() && !NO_ANSWER.matcher(reason).find() && isGone(host);
+    // An embedding JVM may cache a failure, and then repeats only the name.
+    boolean mayBeOutage = reason.equals(host) || NO_ANSWER.matcher(reason).find();
+    boolean isGone = found.isEmpty() && !mayBeOutage && isGone(host);
     CompletableFuture<Optional<String>> waiting;
     Optional<String> address;
     boolean isFirstFailure;

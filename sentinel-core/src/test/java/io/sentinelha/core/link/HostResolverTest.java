@@ -114,7 +114,7 @@ final class HostResolverTest {
     HostResolver.Resolver dns =
         name -> {
           if (name.startsWith("gone")) {
-            throw new UnknownHostException(name);
+            throw new UnknownHostException(name + ": Name or service not known");
           }
           return List.of("10.0.0.1");
         };
@@ -135,12 +135,16 @@ final class HostResolverTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"Name or service not known, false", "Temporary failure in name resolution, true"})
+  @CsvSource({
+    ": Name or service not known, false",
+    ": Temporary failure in name resolution, true",
+    "'', true"
+  })
   void theNamesOfADeletedNamespaceHaveNoAddress(String error, boolean isKept) throws Exception {
     HostResolver.Resolver dns =
         name -> {
           if (name.contains(".shop.")) {
-            throw new UnknownHostException(name + ": " + error);
+            throw new UnknownHostException(name + error);
           }
           return List.of("10.0.0.1");
         };
