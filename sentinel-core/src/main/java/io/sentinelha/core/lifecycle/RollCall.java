@@ -84,8 +84,21 @@ public final class RollCall {
       return ofBundledServers();
     }
     if (asker.state() == State.LEADING && (isMaster(asker) || !hasWorkingMaster())) {
+      // A master that was replaced can still have a replica.
+      if (!isMaster(asker) && asker.lastEpoch() < epoch()) {
+        return Proceed.AS_USUAL;
+      }
       boolean hasNews = !knowsGroup() || isLater(asker) || hasLaterMode(asker);
       return hasNews ? restore(asker, recordedMode()) : Proceed.AS_USUAL;
+    }
+    if (asker.isChosen() && !mayBeChosen(asker) && !hasWorkingMaster()) {
+      String full =
+          reports.stream()
+              .filter(VolumeReport::hasData)
+              .map(r -> r.pod().toString())
+              .collect(joining(" and "));
+      return new Wait(
+          "this pod's volume is empty, so it would erase %s. Instead, %s".formatted(full, WAY_OUT));
     }
     if (!knowsGroup()) {
       return ofUnknownGroup();
@@ -350,7 +363,11 @@ public final class RollCall {
   }
 
   private Optional<VolumeReport> chosen() {
-    return reports.stream().filter(VolumeReport::isChosen).findFirst();
+    return reports.stream().filter(VolumeReport::isChosen).filter(this::mayBeChosen).findFirst();
+  }
+
+  private boolean mayBeChosen(VolumeReport report) {
+    return report.hasData() || reports.stream().noneMatch(VolumeReport::hasData);
   }
 
   private Optional<Endpoint> nodeOf(PodName pod) {

@@ -219,4 +219,31 @@ final class RollCallTest {
 
     assertMaster(1, 2);
   }
+
+  @Test
+  void anEmptyVolumeCannotBeChosenOverOneWithData() {
+    Volume chosen = new Volume(Optional.empty(), "data=0,chosen=1");
+    ask(1, volume(5, 0, REPLICA));
+
+    assertWaits(ask(0, chosen), "would erase cache-redis-1");
+    assertWaits(ask(1, volume(5, 0, REPLICA)), "waits for cache-redis-2");
+    ask(1, volume(5, 0, REPLICA + ",chosen=1"));
+    assertMaster(1, 6);
+  }
+
+  @Test
+  void aNewGroupCanBeStartedWithoutAPod() {
+    ask(1, EMPTY);
+    ask(0, new Volume(Optional.empty(), "data=0,chosen=1"));
+
+    assertMaster(0, 0);
+  }
+
+  @Test
+  void aReplacedMasterIsNotRestoredWhileANewPodIsPending() {
+    ask(2, volume(6, 2, MASTER + ",state=leading"));
+    ask(0, volume(5, 0, MASTER + ",state=leading,pods=4"));
+
+    assertMaster(2, 6);
+  }
 }
