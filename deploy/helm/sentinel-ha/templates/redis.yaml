@@ -9,6 +9,10 @@
 {{- if not (dig "readinessProbe" "enabled" true .Values.replica) }}
 {{- fail "replica.readinessProbe cannot be turned off, because it makes a rollout wait for each replica: change its timing instead" }}
 {{- end }}
+{{- /* Empty bundled servers start only while the probes of all pods have reported within 20 s. */}}
+{{- if and $isBundled (gt (int (.Values.replica.readinessProbe).periodSeconds) 10) }}
+{{- $_ := set .Values.replica.readinessProbe "periodSeconds" 10 }}
+{{- end }}
 {{- $retention := .Values.replica.persistentVolumeClaimRetentionPolicy | default dict }}
 {{- if and (include "ha.isStopped" .) (dig "enabled" true $retention) (eq (get $retention "whenScaled") "Delete") }}
 {{- fail "scaling to zero would delete all data: first set replica.persistentVolumeClaimRetentionPolicy.whenScaled=Retain, in an upgrade of its own" }}

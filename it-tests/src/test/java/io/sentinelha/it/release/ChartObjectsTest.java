@@ -268,6 +268,18 @@ final class ChartObjectsTest {
   }
 
   @Test
+  void bundledServersReportTheirVolumesBeforeTheReportsExpire() throws IOException {
+    Manifest manifest =
+        render("{writeSafety: lossless, replica: {readinessProbe: {periodSeconds: 30}}}");
+
+    assertThat(
+            manifest
+                .get("StatefulSet", "cache-redis")
+                .at("/spec/template/spec/containers/1/readinessProbe/periodSeconds"))
+        .hasToString("10");
+  }
+
+  @Test
   void withoutRolesNoSupervisorLabelsAPod() throws IOException {
     assertThat(Chart.render(directory, "shop", "rbac: {create: false}"))
         .doesNotContain("rbac.authorization", "kubernetes-label-pods", "cache-master");
