@@ -5,8 +5,7 @@ trap exit TERM # A first process, as in the pods of earlier charts, would ignore
 . "${0%/*}/volume.sh"
 read_files
 read_note
-[[ $files ]] || empty=empty
-((has_data)) || note_start '' ''
+((has_data)) || { empty=empty && note_start '' ''; }
 
 # After an installation, DNS caches can still have the address of the master's deleted Service. A
 # replica would wait a whole repl-timeout for that connection.
@@ -41,8 +40,8 @@ save_note
 : >>"$record"
 
 # With appendonly, the server would ignore a snapshot and start empty. It converts one of this name.
-if [[ $persistence == aof && $files == */dump.rdb ]]; then
-  cat "$data/dump.rdb" >"$data/snapshot.new" && sync "$data/snapshot.new" && mv "$data/snapshot.new" "$data/appendonly.aof" || exit
+if [[ $persistence == aof && $files == "$snapshot" ]]; then
+  cat "$snapshot" >"$data/snapshot.new" && sync "$data/snapshot.new" && mv "$data/snapshot.new" "$aof_file" || exit
 fi
 [ "$answer" = replica ] || master=
 read -r start link_host link_port <<<"$detail"

@@ -12,26 +12,47 @@ read_note() {
   if [[ $saved_note == 1,* ]]; then IFS=, read -r _ mode noted_epoch noted_role noted_id noted_previous noted_offset noted_at _ <<<"$saved_note"; fi
 }
 
+# read_file_names FILE: the configuration can rename the server's files.
+snapshot=$data/dump.rdb aof_file=$data/appendonly.aof aof_directory=$data/appendonlydir
+read_file_names() {
+  local name value
+  while read -r name value || [[ $name ]]; do
+    value=${value//[$'"\'\r']/}
+    case ${name,,} in
+      dbfilename) snapshot=$data/$value ;;
+      appendfilename) aof_file=$data/$value ;;
+      appenddirname) aof_directory=$data/$value ;;
+      include) read_file_names "$value" ;;
+    esac
+  done 2>/dev/null <"$1"
+}
+
 # Sets $files, $has_data and $written.
 read_files() {
-  local file size time total=0
+  local file logs=() size time clock total=0
   files='' has_data=0 written=0
   if [ "$server_kind" = bundled ]; then
     if [[ -e $data/replication.view && $(<"$data/replication.view") != *$'\nview -\n'* ]]; then has_data=1; fi
     return
   fi
+  read_file_names "$config/redis.conf"
   # Only files that the server keeps up to date count. Any replica has the snapshot of its last full sync.
   case $persistence in
-    aof) files=$(compgen -G "$data/appendonly*" || compgen -G "$data/dump.rdb") ;;
-    rdb) files=$(compgen -G "$data/*.rdb") ;;
+    aof) files=$(compgen -G "$aof_directory" || compgen -G "$aof_file" || compgen -G "$snapshot") ;;
+    rdb) files=$(compgen -G "$snapshot") ;;
   esac
-  [[ $files ]] && has_data=1 && [ "$persistence" = aof ] || return 0
-  while read -r size time; do
-    total=$((total + size)) time=${time/[.,]/}
+  [[ $files ]] || return 0
+  if [ "$files" = "$snapshot" ]; then has_data=1 && return; fi
+  for file in "$aof_file" "$aof_directory"/*; do
+    if [[ -s $file && $file != *.manifest && ${file##*/} != temp-* ]]; then has_data=1 logs+=("$file"); fi
+  done
+  # BusyBox shows the fraction of a second only in %y.
+  while read -r size time _ clock _; do
+    total=$((total + size)) time+=${clock:9:3}
     if ((time > written)); then written=$time; fi
-  done < <(stat -c '%s %.3Y' "$data"/appendonly*.aof "$data"/appendonly*/*.{aof,rdb} 2>/dev/null)
+  done < <(stat -c '%s %Y %y' "${logs[@]}" 2>/dev/null)
   # A server that starts empty creates its first file at once, with only a header.
-  for file in "$data"/appendonly*/*.1.base.rdb; do
+  for file in "$aof_directory"/*.1.base.rdb; do
     if [ -e "$file" ] && ((written && total < 100)); then has_data=0; fi
   done
 }

@@ -10,6 +10,7 @@ import io.sentinelha.testkit.Soak;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -448,5 +449,41 @@ final class ChartScriptsTest {
   @Test
   void theHookOfAnUninstallSucceedsWithoutTheSupervisors() throws IOException {
     assertThat(runInSharedGroup("leave.sh false")).contains("sentinel remove m");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'', appendonly.aof, 0, false",
+    "'', appendonlydir/appendonly.aof.1.base.aof, 0, false",
+    "'', appendonlydir/appendonly.aof.1.base.rdb, 89, false",
+    "'', appendonlydir.bak/appendonly.aof.1.incr.aof, 200, false",
+    "appendonly no, temp-7.rdb, 200, false",
+    "appendonly no\\ndbfilename cache.db, cache.db, 200, true",
+    "appenddirname 'log', log/appendonly.aof.1.incr.aof, 50, true"
+  })
+  void aVolumeHasDataOnlyIfTheServerWouldLoadSome(
+      String lines, String name, int size, boolean hasData) throws IOException {
+    Files.createDirectories(directory.resolve(name).getParent());
+    Files.write(directory.resolve(name), new byte[size]);
+
+    assertThat(questionsAtStart(lines))
+        .containsPattern(hasData ? "\\d volume .*,data=1," : " empty volume .*,data=0,");
+  }
+
+  /** That of BusyBox ignores a precision. */
+  @Test
+  void aFilesTimeIsInMillisecondsWithAnyStat() throws IOException {
+    stub("stat", "f=$(echo \"$2\" | sed 's/%[.]3/%/'); shift 2; command -p stat -c \"$f\" \"$@\"");
+    Path file = Files.writeString(directory.resolve("appendonly.aof"), "data");
+    Files.setLastModifiedTime(file, FileTime.fromMillis(1_700_000_000_089L));
+
+    assertThat(questionsAtStart("")).contains(",written=1700000000089,");
+  }
+
+  private String questionsAtStart(String lines) throws IOException {
+    stub("valkey-cli", "echo \"$@\" >>questions; echo master 0 cache-redis-0 6379");
+    stub("valkey-server", "");
+    runWithStub("commonConfiguration: \"" + lines + "\"", "", "start-redis.sh");
+    return Files.readString(directory.resolve("questions"));
   }
 }
