@@ -36,7 +36,7 @@ final class MasterCases {
     master.send("CONFIG SET min-replicas-to-write 0", "CONFIG SET maxmemory 500kb");
     group.see(OUT_OF_MEMORY).leaving(SETTING_DRIFT).paste();
     master.send("CONFIG SET maxmemory 1gb");
-    group.see(SETTING_DRIFT, group.server(1).address()).paste("copy-config");
+    group.see(SETTING_DRIFT, "--to " + group.server(1).address()).paste("copy-config");
     group.see(SETTING_DRIFT, "deliberate").paste("accepted-differences");
 
     group.onServers("CONFIG SET lua-time-limit 10");
@@ -57,6 +57,14 @@ final class MasterCases {
     group.useTls();
     group.useSupervisorUser();
     refusedWrites(group);
+  }
+
+  @Ends(SETTING_DRIFT)
+  static void masterWithASmallLimit(RemedyGroup group) throws Exception {
+    group.start(2, 1);
+    group.server(0).send("CONFIG SET maxmemory 20mb maxmemory-policy allkeys-lru");
+    group.see(SETTING_DRIFT).paste("copy-config");
+    group.server(0).awaitInfo("maxmemory:0");
   }
 
   @Ends({SAVE_FAILED, MAX_CLIENTS})

@@ -29,7 +29,7 @@ public record DriftFindings(
     RemedyCommands commands, boolean isGuarded, AcceptedDifferences accepted) {
 
   private static final String SETTINGS = "settings";
-  static final String USERS = "users";
+  private static final String USERS = "users";
 
   /** After a failover, the values that the operator chose may be those of the old master. */
   private static final String COPY =
@@ -68,40 +68,85 @@ public record DriftFindings(
               ? List.of()
               : settings.stream().map(SettingDrift.Difference::name).toList();
       settingsText(master, replica, settings)
-          .map(text -> finding(FindingCode.SETTING_DRIFT, text, replica, SETTINGS, acceptable))
+          .map(
+              text ->
+                  finding(
+                      FindingCode.SETTING_DRIFT,
+                      text,
+                      replica,
+                      settingsRemedy(master, replica, settings),
+                      acceptable))
           .ifPresent(found::add);
       List<UserDrift.Difference> users = users(master, replica);
       List<String> names =
           users.stream().map(user -> AcceptedDifferences.user(user.user())).toList();
       usersText(master.address(), replica.address(), users)
-          .map(text -> finding(FindingCode.ACL_USERS, text, replica, USERS, names))
+          .map(
+              text ->
+                  finding(
+                      FindingCode.ACL_USERS,
+                      text,
+                      replica,
+                      usersRemedy(commands, replica.address()),
+                      names))
           .ifPresent(found::add);
     }
     return found;
   }
 
   private Finding finding(
-      FindingCode code, String text, NodeReplies replica, String part, List<String> acceptable) {
-    Remedy remedy = Remedy.of(COPY);
-    if (!acceptable.isEmpty()) {
-      remedy =
-          Remedy.of("if that is deliberate: ")
-              .then(commands.set(AcceptedDifferences.OPTION, accepted.with(acceptable)))
-              .then("; otherwise " + COPY);
+      FindingCode code, String text, NodeReplies replica, Remedy repair, List<String> acceptable) {
+    List<Remedy.Step> steps = new ArrayList<>();
+    if (acceptable.isEmpty()) {
+      steps.addAll(repair.steps());
+    } else {
+      ShellCommand accept = commands.set(AcceptedDifferences.OPTION, accepted.with(acceptable));
+      steps.add(new Remedy.Step("if that is deliberate: ", List.of(accept)));
+      steps.addAll(repair.after("; otherwise ").steps());
     }
     return code.of(
             replica.isPromotable() ? Finding.Severity.WARNING : Finding.Severity.ADVICE,
             text,
-            remedy.withCommand(copy(commands, replica.address(), part)))
+            new Remedy(List.copyOf(steps), repair.ending()))
         .about(replica.address());
+  }
+
+  /** Offers a copy only in a direction in which it endangers no data. */
+  private Remedy settingsRemedy(
+      NodeReplies master, NodeReplies replica, List<SettingDrift.Difference> differences) {
+    boolean harmsReplica =
+        SettingDrift.isRiskyCopy(master.settings(), replica.settings(), differences);
+    boolean harmsMaster =
+        SettingDrift.isRiskyCopy(replica.settings(), master.settings(), differences);
+    if (!harmsReplica) {
+      return Remedy.of(harmsMaster ? "copy the master's" : COPY)
+          .withCommand(copy(commands, replica.address(), SETTINGS));
+    }
+    if (harmsMaster) {
+      return Remedy.of(
+              "choose each value yourself, because a copy in either direction could lose data: ")
+          .then(commands.sentinel("set-server", "SETTING", "VALUE"));
+    }
+    return Remedy.of(
+            "check the master's values, which can lose data that the replica's would keep. If the"
+                + " master's machine has the memory and the disk for it, copy the replica's: ")
+        .then(
+            commands.sentinel(
+                "copy-config",
+                "--only",
+                SETTINGS,
+                "--from",
+                replica.address().toString(),
+                "--to",
+                master.address().toString()));
+  }
+
+  static Remedy usersRemedy(RemedyCommands commands, Endpoint replica) {
+    return Remedy.of(COPY).withCommand(copy(commands, replica, USERS));
   }
 
   private static ShellCommand copy(RemedyCommands commands, Endpoint replica, String part) {
     return commands.sentinel("copy-config", "--only", part, "--to", replica.toString());
-  }
-
-  static Remedy remedyWithCommand(RemedyCommands commands, Endpoint replica, String part) {
-    return Remedy.of(COPY + ": ").then(copy(commands, replica, part));
   }
 
   /** For the checks before a switchover, which compare the users themselves. */
@@ -111,7 +156,7 @@ public record DriftFindings(
       Endpoint at = replica.address();
       List<SettingDrift.Difference> differences = settings(master, replica);
       boolean blocks = dataLoss(master, replica, differences).isPresent();
-      Remedy remedy = remedyWithCommand(commands, at, SETTINGS);
+      Remedy remedy = settingsRemedy(master, replica, differences).manual();
       settingsText(master, replica, differences)
           .map(text -> FindingCode.SETTING_DRIFT.advice(text, remedy).about(at))
           .ifPresent(finding -> items.add(Precheck.Item.ifMasterIs(at, finding, blocks)));

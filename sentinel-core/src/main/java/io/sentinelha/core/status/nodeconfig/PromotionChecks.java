@@ -238,8 +238,7 @@ public final class PromotionChecks {
             .filter(user -> !user.isAccepted(accepted, master.address, candidate.address))
             .toList();
     boolean blocks = differences.stream().anyMatch(UserDrift.Difference::locksOut);
-    Remedy remedy =
-        DriftFindings.remedyWithCommand(commands, candidate.address, DriftFindings.USERS);
+    Remedy remedy = DriftFindings.usersRemedy(commands, candidate.address).manual();
     DriftFindings.usersText(master.address, candidate.address, differences)
         .ifPresent(text -> usersDiffer(candidate, blocks, text, remedy));
   }

@@ -4,6 +4,7 @@ import io.sentinelha.core.engine.TextValidator;
 import io.sentinelha.core.info.NodeFacts;
 import io.sentinelha.quorum.standby.WriteStop;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -176,6 +177,24 @@ public final class SettingDrift {
       return Optional.of("it would write nothing to disk");
     }
     return Optional.empty();
+  }
+
+  /**
+   * Whether a node could lose data by taking these settings from another. A lower limit counts even
+   * if the data fits, because a master with that limit has evicted whatever did not.
+   */
+  static boolean isRiskyCopy(NodeSettings from, NodeSettings to, List<Difference> copied) {
+    Map<String, String> values = new HashMap<>(to.settings());
+    copied.forEach(difference -> values.put(difference.name(), from.get(difference.name())));
+    NodeSettings after = new NodeSettings(values, to.facts());
+    boolean evictsSooner =
+        after.number("maxmemory") < to.number("maxmemory")
+            || (evictsAsReplica(after) && !evictsAsReplica(to));
+    return dataLoss(to, after).isPresent() || (evictionReach(after) > 0 && evictsSooner);
+  }
+
+  private static boolean evictsAsReplica(NodeSettings node) {
+    return node.get("replica-ignore-maxmemory").equals("no");
   }
 
   /** The part of {@link #dataLoss} in which the present data does not fit the second settings. */

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The findings about the settings, users and files of data nodes. */
@@ -106,6 +107,37 @@ final class DriftFindingsTest {
         .singleElement()
         .satisfies(finding -> assertThat(finding.remedy()).doesNotContain("deliberate"));
     assertThat(objections("maxmemory", master, small)).hasSize(1);
+  }
+
+  /** The remedies of status and of the checks before a switchover. */
+  private static List<String> remedies(String ofMaster, String ofReplica) {
+    NodeReplies master = node(MASTER, ofMaster);
+    List<NodeReplies> replicas = List.of(node(FIRST, ofReplica));
+    return List.of(
+        accepting("").findings(master, replicas).get(0).remedy(),
+        accepting("").precheck(master, replicas).get(0).finding().remedy());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "maxmemory-policy=allkeys-lru, maxmemory=9000, maxmemory=0",
+    "maxmemory-policy=allkeys-lru, maxmemory=9000, maxmemory=90000",
+    "maxmemory-policy=noeviction, maxmemory=4000, maxmemory=0",
+    "maxmemory=9000, maxmemory-policy=volatile-lru, maxmemory-policy=noeviction",
+    "maxmemory=9000 maxmemory-policy=allkeys-lru, replica-ignore-maxmemory=no, replica-ignore-maxmemory=yes",
+    "save=, appendonly=no, appendonly=yes"
+  })
+  void noRemedySpreadsAValueThatLosesData(String both, String risky, String safe) {
+    assertThat(remedies(both + " " + risky, both + " " + safe))
+        .allMatch(remedy -> remedy.endsWith("--from " + FIRST + " --to " + MASTER));
+    assertThat(remedies(both + " " + safe, both + " " + risky))
+        .allMatch(remedy -> remedy.endsWith("--to " + FIRST) && !remedy.contains("--from"));
+  }
+
+  @Test
+  void noCopyIsOfferedIfEachDirectionLosesData() {
+    assertThat(remedies("maxmemory=9000 maxmemory-policy=allkeys-lru appendonly=yes", ""))
+        .allMatch(remedy -> remedy.contains("set-server") && !remedy.contains("copy-config"));
   }
 
   @ParameterizedTest
