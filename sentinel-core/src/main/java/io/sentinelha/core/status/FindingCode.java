@@ -202,7 +202,7 @@ public enum FindingCode {
   REPLICA_DOWN(
       Section.NODE,
       "A replica is down, unreachable at the address that it announces, or rejects the supervisors.",
-      "Start or repair it. If it is gone for good, run `sentinel remove-replica`."),
+      "Start or [repair](when-something-breaks.md#a-server-does-not-start) it. If it is gone for good, run `sentinel remove-replica`."),
   REPLICA_UNLINKED(
       Section.NODE,
       "A replica is running but does not replicate from the master.",

@@ -158,7 +158,10 @@ final class FaultFindings {
         FindingCode.OUTAGE.causedBy(
             cause,
             down + " and cannot be failed over: " + cause.text(),
-            ifAllHaveMoved() + "bring the master back with its data, or "));
+            ifAllHaveMoved()
+                + "bring the master back with its data "
+                + ReplicaFindings.KEEP_DAMAGED_FILES
+                + ", or "));
   }
 
   /** The supervisors learn addresses only from nodes that they reach. */

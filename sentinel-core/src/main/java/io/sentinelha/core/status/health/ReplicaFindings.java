@@ -18,6 +18,10 @@ import java.util.Optional;
 /** Finds what is wrong with one replica. */
 final class ReplicaFindings {
 
+  /** Without a working master, a server's files may be the last copy of the data. */
+  static final String KEEP_DAMAGED_FILES =
+      "(if its log shows a damaged data file, keep its files, and see the manual's when-something-breaks.md)";
+
   private ReplicaFindings() {}
 
   static Optional<Finding> of(MasterFacts facts, NodeView replica) {
@@ -150,10 +154,15 @@ final class ReplicaFindings {
     String text = (wasMaster ? "the former master " : "replica ") + at + " is down";
     if (facts.master().node().isDown() || Confirmations.awaitsTerm(facts.master().node())) {
       // Only a working master would show a removed replica to the supervisors again.
-      return FindingCode.REPLICA_DOWN.warning(text, "start it, so that it can replace the master");
+      return FindingCode.REPLICA_DOWN.warning(
+          text, "start it, so that it can replace the master " + KEEP_DAMAGED_FILES);
     }
     return FindingCode.REPLICA_DOWN.warning(
-        text, Remedy.of("start it; if it is gone for good").withLastResort(remove(facts, replica)));
+        text,
+        Remedy.of(
+                "start it. If its log shows a damaged data file, move its data files aside first,"
+                    + " so that it copies the master's data. If it is gone for good")
+            .withLastResort(remove(facts, replica)));
   }
 
   private static Finding leftAlone(MasterFacts facts, NodeView replica, LeftAlone reason) {

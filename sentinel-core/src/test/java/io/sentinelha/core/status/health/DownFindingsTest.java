@@ -29,6 +29,16 @@ final class DownFindingsTest {
   }
 
   @Test
+  void damagedFilesAreKeptWhileNoMasterWorks() {
+    engine.advance(20_000);
+
+    assertThat(finding("replica-down", "10.0.0.3:6379").remedy())
+        .contains("damaged data file, keep its files")
+        .doesNotContain("aside");
+    assertThat(finding("outage", "").remedy()).contains("damaged data file, keep its files");
+  }
+
+  @Test
   void aReplicasAgeGoesOnWhenTheMasterChanges() {
     engine.advance(20_000);
     long since = finding("replica-down", "10.0.0.3:6379").since();
