@@ -217,6 +217,10 @@ final class ServerProbe implements AdminConnection.Listener {
     reachedAt = resources.nowMillis();
     setProblem(Kind.UNREACHABLE, "");
     setProblem(Kind.LOGIN_REFUSED, loginRefusal.isEmpty() ? refusal("INFO", reply) : loginRefusal);
+    // After a refused AUTH, a server whose default user needs no password still confirms writes.
+    boolean cannotConfirm =
+        service.section.waitReplicas.value() > 0 && refusal("INFO", reply).startsWith("NOAUTH");
+    setProblem(Kind.CONFIRMATION_REFUSED, cannotConfirm ? refusal("INFO", reply) : "");
     Map<String, String> info = RespClient.info(reply);
     boolean isReplica = info.getOrDefault("role", "").equals("slave");
     String offset = info.getOrDefault(isReplica ? "slave_repl_offset" : "master_repl_offset", "");

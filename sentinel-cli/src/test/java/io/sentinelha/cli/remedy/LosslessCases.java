@@ -209,6 +209,9 @@ final class LosslessCases {
     group.server(0).send("ACL SETUSER proxy resetpass >old");
     Daemon proxy = group.newProxy().with("masteruser proxy").start();
     Shown refused = group.see(PROXY_REFUSED, "WRONGPASS");
+    assertThat(group.attempt("status").out()).doesNotContain("can confirm no write");
+    proxy.reloadWith("wait-replicas", "1");
+    group.see(PROXY_REFUSED, "can confirm no write");
 
     assertThat(group.attempt("copy-config --only users --yes").err())
         .contains("the password of the proxy");
