@@ -7,6 +7,7 @@ import io.sentinelha.core.config.EffectiveConfig;
 import io.sentinelha.core.config.SentinelConfig;
 import io.sentinelha.core.engine.Credentials;
 import io.sentinelha.core.engine.DurableState;
+import io.sentinelha.quorum.standby.RoleRecord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -143,6 +144,24 @@ record Migration(
             "Redis Sentinel cannot keep '%s' lossless: lower its write-safety first"
                 .formatted(master.name()));
       }
+      requirePrimary(master);
+    }
+  }
+
+  private static void requirePrimary(DurableState.Primary master) {
+    RoleRecord role = master.role().record();
+    if (!role.chosen().kind().takesWrites() || !role.proposed().kind().takesWrites()) {
+      throw new CommandFailedException(
+          ("'%s' is a standby or a stopped source, and under Redis Sentinel both sites could take"
+                  + " writes: make it the primary first; see the manual's second-site.md")
+              .formatted(master.name()));
+    }
+    // This supervisor may have missed a change of the role.
+    if (master.settings().standbyLink().isPresent()) {
+      throw new CommandFailedException(
+          ("'%s' has a link to another site, and Redis Sentinel would promote a standby's node:"
+                  + " remove the link first, with 'sentinel standby cleanup'")
+              .formatted(master.name()));
     }
   }
 

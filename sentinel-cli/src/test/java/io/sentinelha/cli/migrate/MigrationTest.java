@@ -3,6 +3,8 @@ package io.sentinelha.cli.migrate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.sentinelha.core.config.ConfigException;
 import io.sentinelha.core.config.ConfigFile;
 import io.sentinelha.core.config.ServerSettings;
@@ -228,6 +230,28 @@ final class MigrationTest {
         .content()
         .contains("sentinel.log", "current-epoch 7", "user proxy", "m 127.0.0.1 " + ports.get(1));
     assertThat(packaged.ownedPath().resolve("sentinel.conf.state.json")).doesNotExist();
+  }
+
+  @Test
+  void aGroupThatMayBeAStandbyDoesNotReturn() throws Exception {
+    migrate(redis, packaged, false);
+    assertThat(ask("SENTINEL", "SET", "m", "standby-link", "127.0.0.1:" + ports.get(1)))
+        .isEqualTo("OK");
+
+    assertThatThrownBy(() -> migrate(packaged, redis, false))
+        .hasMessageContaining("standby cleanup");
+    assertOnly(PACKAGE);
+
+    systemctl("stop", PACKAGE);
+    Path file = packaged.ownedPath().resolve("sentinel.conf.state.json");
+    ObjectNode state = (ObjectNode) new ObjectMapper().readTree(file.toFile());
+    for (String role :
+        List.of("standby@7,standby@7", "seeding@7,primary@0", "stopped@7,stopped@7")) {
+      state.putObject("roles").put("m", "7," + role);
+      write(file, state.toString());
+      assertThatThrownBy(() -> migrate(packaged, redis, false))
+          .hasMessageContaining("make it the primary first");
+    }
   }
 
   @Test
