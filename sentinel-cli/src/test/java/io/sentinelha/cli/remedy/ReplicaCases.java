@@ -13,6 +13,7 @@ import static io.sentinelha.core.status.FindingCode.PROMOTION_REFUSED;
 import static io.sentinelha.core.status.FindingCode.REFUSED;
 import static io.sentinelha.core.status.FindingCode.REPLICATION_LOGIN;
 import static io.sentinelha.core.status.FindingCode.REPLICA_BEHIND;
+import static io.sentinelha.core.status.FindingCode.REPLICA_DOWN;
 import static io.sentinelha.core.status.FindingCode.REPLICA_INCOMPLETE;
 import static io.sentinelha.core.status.FindingCode.REPLICA_SAVE_FAILED;
 import static io.sentinelha.core.status.FindingCode.REPLICA_UNLINKED;
@@ -44,6 +45,21 @@ final class ReplicaCases {
     group.set("write-safety guarded");
     group.server(1).unlink();
     group.see(WRITES_WOULD_FAIL).follow("repair those replicas", group.server(1)::relink);
+  }
+
+  @Ends(value = REPLICA_DOWN, slow = true)
+  static void damagedFile(RemedyGroup group) throws Exception {
+    group.start();
+    group.set("down-after-milliseconds 3000");
+    group.server(0).send("SET key value");
+    Daemon replica = group.server(1);
+    replica.stop();
+    Path dump = Files.writeString(replica.home.resolve("dump.rdb"), "not a snapshot");
+    group
+        .see(REPLICA_DOWN, "damaged data file")
+        .step("move its data files aside", () -> Files.move(dump, dump.resolveSibling("damaged")))
+        .follow("start it", replica::start);
+    replica.awaitInfo("db0:keys=1");
   }
 
   @Ends(value = REPLICA_BEHIND, slow = true)
