@@ -179,7 +179,9 @@ final class GroupCommandsTest {
     Files.writeString(file, "auth-pass other\nparallel-syncs 2\n");
     CliResult refused = run(monitor);
     assertThat(refused.status()).isEqualTo(1);
-    assertThat(refused.err()).contains("refuses the new login").doesNotContain("other");
+    assertThat(refused.err())
+        .contains("refuses the new login", "give auth-user")
+        .doesNotContain("other");
     assertThat(field(port, "parallel-syncs")).isEqualTo("1");
 
     Files.writeString(file, "auth-pass a secret\n");

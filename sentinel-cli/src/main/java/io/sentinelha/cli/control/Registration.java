@@ -175,8 +175,14 @@ record Registration(String name, Endpoint node, long quorum, SettingArguments se
             TextValidator.visible(
                 ("%s: the master refuses the new login of the user %s at %s, and would count as down, so nothing was changed. Change"
                         + " the servers' password first, with 'sentinel change-password'. To replace"
-                        + " the supervisors' login regardless, use 'sentinel set'")
-                    .formatted(refusal.code(), login.user().orElse("default"), master)));
+                        + " the supervisors' login regardless, use 'sentinel set'%s")
+                    .formatted(
+                        refusal.code(),
+                        login.user().orElse("default"),
+                        master,
+                        login.user().isEmpty()
+                            ? ". If they log in as a named user, give auth-user too"
+                            : "")));
       }
     }
   }
