@@ -128,7 +128,9 @@ final class CommandRun {
       throws IOException, InterruptedException {
     Situation situation = situation();
     CommandResult result = attempt(command, situation, accident);
-    if (result.status() != 0 && accident.isPresent()) {
+    if (result.status() != 0
+        && accident.isPresent()
+        && recommendedCopy(command, result).isEmpty()) {
       result = attempt(command, situation, Optional.empty());
     }
     Optional<Path> copy = recommendedCopy(command, result);

@@ -21,8 +21,11 @@ enum MonitorWithFile implements OperatorCommand {
   }
 
   String text(LoginStyle logins) {
-    return pattern.replace(
-        "%s", TestPassword.OLD.of(logins.hasNamedUsers() ? "supervisor" : "default"));
+    String user = logins.hasNamedUsers() ? "supervisor" : "default";
+    return pattern
+        .replace(
+            "auth-pass", logins.hasNamedUsers() ? "auth-user supervisor\nauth-pass" : "auth-pass")
+        .replace("%s", TestPassword.OLD.of(user));
   }
 
   @Override
