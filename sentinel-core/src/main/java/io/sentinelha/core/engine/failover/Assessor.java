@@ -210,7 +210,7 @@ public record Assessor(EngineContext ctx, MonitoredMaster master) {
     Optional<Endpoint> to = master.failover().switchover().flatMap(SwitchoverRequest::to);
     // A requested replica that has become ineligible is not promoted, and no other takes its place.
     return to.isEmpty()
-        ? new ProxyPreparation(ctx, master)
+        ? new PreparedTarget(ctx, master)
             .target()
             .filter(
                 r -> ReplicaSelection.isEligible(NodeSnapshots.of(master, r), group.selection()))

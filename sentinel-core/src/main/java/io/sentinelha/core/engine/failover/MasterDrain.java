@@ -110,7 +110,7 @@ public record MasterDrain(EngineContext ctx, MonitoredMaster master) {
     if (master.proxies.target.isPresent()
         && stage.switchover().filter(request -> request.to().isEmpty()).isPresent()
         && ctx.isDue(stage.since() + stepMillis() / 2)) {
-      new ProxyPreparation(ctx, master).end(); // Another replica may have caught up.
+      new PreparedTarget(ctx, master).end(); // Another replica may have caught up.
     }
     boolean isLate = ctx.isDue(stage.since() + stepMillis());
     boolean isPaused =

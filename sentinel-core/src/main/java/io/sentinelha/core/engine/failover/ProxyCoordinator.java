@@ -181,7 +181,7 @@ public record ProxyCoordinator(EngineContext ctx, MonitoredMaster master) {
   public void afterFailover() {
     ProxyHold hold = master.proxies.hold.orElse(null);
     if (hold == null && master.isIdle()) {
-      new ProxyPreparation(ctx, master).end();
+      new PreparedTarget(ctx, master).end();
     }
     if (hold == null || !master.isAddressSaved()) {
       return;
@@ -229,7 +229,7 @@ public record ProxyCoordinator(EngineContext ctx, MonitoredMaster master) {
     master.proxies.hold = Optional.empty();
     master.proxies.heldUntil = EngineTime.NEVER;
     master.proxies.resumedHold = 0;
-    new ProxyPreparation(ctx, master).end();
+    new PreparedTarget(ctx, master).end();
     master.viewChanged();
     String duration = " ms " + (ctx.now + 1 - hold.id());
     master.events.publish(EventName.PROXY_RELEASE, duration);

@@ -1,17 +1,14 @@
 package io.sentinelha.core.engine.failover;
 
 import io.sentinelha.core.engine.EventName;
-import io.sentinelha.core.engine.ProxyPlan;
 import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.context.EngineContext;
-import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover.Draining;
 import io.sentinelha.core.engine.model.FailoverReason.SwitchoverRequest;
 import io.sentinelha.core.engine.model.GroupProxies.Advance;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.ProxyHold.Stage;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Lets proxies with many subscribers connect to a switchover's target while clients are still
@@ -53,12 +50,13 @@ record ProxyPreparation(EngineContext ctx, MonitoredMaster master) {
     if (pending.isEmpty() || ctx.isDue(until)) {
       return true;
     }
-    if (target().isEmpty()) {
-      new Assessor(ctx, master).switchoverTarget().ifPresent(node -> begin(epoch, node));
+    PreparedTarget prepared = new PreparedTarget(ctx, master);
+    if (prepared.target().isEmpty()) {
+      new Assessor(ctx, master).switchoverTarget().ifPresent(node -> prepared.begin(epoch, node));
     }
     long advancedAt =
         pending.stream().mapToLong(Advance::at).reduce(master.proxies.targetSince, Math::max);
-    return target().isEmpty() || ctx.isDue(advancedAt + STALL_MILLIS);
+    return prepared.target().isEmpty() || ctx.isDue(advancedAt + STALL_MILLIS);
   }
 
   /** A new hold would stop all clients until the last switchover's subscribers have moved. */
@@ -70,39 +68,6 @@ record ProxyPreparation(EngineContext ctx, MonitoredMaster master) {
               "the proxies are still moving the subscribers of the last switchover");
     } else {
       ctx.wakeAt(ctx.now + Timings.DECISION_POLL);
-    }
-  }
-
-  private void begin(long epoch, DataNode node) {
-    master.proxies.target = Optional.of(new ProxyPlan.Target(epoch, node.address));
-    master.proxies.targetSince = ctx.now;
-    master.viewChanged();
-    master.events.publish(EventName.PROXY_PREPARE, " to " + master.events.words(node.address));
-  }
-
-  /** The replica that was named to the proxies in the current attempt. */
-  Optional<DataNode> target() {
-    return master
-        .proxies
-        .target
-        .filter(
-            to ->
-                master
-                    .activeFailover()
-                    .filter(own -> own.epoch().value() == to.epoch())
-                    .isPresent())
-        .flatMap(to -> master.replica(to.address()));
-  }
-
-  boolean isTarget(DataNode node) {
-    return target().equals(Optional.of(node));
-  }
-
-  /** The proxies close the connections that they have not used. */
-  void end() {
-    if (master.proxies.target.isPresent()) {
-      master.proxies.target = Optional.empty();
-      master.viewChanged();
     }
   }
 }

@@ -87,7 +87,7 @@ record RedisFences(EngineContext ctx, MonitoredMaster master) {
             true,
             OptionalLong.empty(),
             abortsFailover,
-            new ProxyPreparation(ctx, master).isTarget(node)));
+            new PreparedTarget(ctx, master).isTarget(node)));
     node.requestInfo();
     if (!node.isFenced()) {
       master.events.publish(EventName.SLAVE_DETACHED, node);

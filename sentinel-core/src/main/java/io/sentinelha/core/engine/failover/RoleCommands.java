@@ -167,7 +167,7 @@ public record RoleCommands(EngineContext ctx, MonitoredMaster master) {
               withoutTransaction,
               epoch,
               abortsFailover(chosen),
-              new ProxyPreparation(ctx, master).isTarget(chosen)));
+              new PreparedTarget(ctx, master).isTarget(chosen)));
     }
     lead.ifPresent(request -> chosen.send(request));
     chosen.requestInfo();
