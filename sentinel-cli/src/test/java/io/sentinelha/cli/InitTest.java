@@ -222,6 +222,22 @@ final class InitTest {
   }
 
   @Test
+  void aDirectoryOfFormat2GetsAMachineAndKeepsItsFormat() throws Exception {
+    Path released = TestResources.copy("released/init-1.3.0", group);
+
+    succeed("--hosts d.test --master-host b.test");
+
+    assertThat(group.resolve("ca.crt")).hasSameTextualContentAs(released.resolve("ca.crt"));
+    certificate("d.test/node.crt").verify(certificate("a.test/ca.crt").getPublicKey());
+    assertThat(read("d.test/redis.conf"))
+        .contains(
+            "masterauth " + Files.readString(released.resolve("secrets/replication")),
+            "user monitor");
+    assertThat(read("d.test/sentinel.conf")).doesNotContain("hello-secret");
+    assertThat(read("group.properties")).contains("format=2", "hosts=a.test,b.test,c.test,d.test");
+  }
+
+  @Test
   void secretsAreNeitherPrintedNorReadableByOthers() throws Exception {
     String out = succeed(PLAIN + " --default-user");
 

@@ -111,7 +111,9 @@ final class ReleasedFilesTest {
     "1.1.0, master",
     "1.1.0, replica",
     "1.2.0, master",
-    "1.2.0, replica"
+    "1.2.0, replica",
+    "1.3.0, master",
+    "1.3.0, replica"
   })
   void aReleasedGroupElectsAServerWithEveryWrite(String release, String survivor) throws Exception {
     try (ManagedGroup group = new ManagedGroup(folder)) {
@@ -129,14 +131,16 @@ final class ReleasedFilesTest {
   }
 
   /** The append-only file ends cleanly, so only replication.acked shows that it lacks a write. */
-  @Test
-  void aMemberKnowsFromItsReleasedRecordThatItHasLostAWrite() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"1.2.0", "1.3.0"})
+  void aMemberKnowsFromItsReleasedRecordThatItHasLostAWrite(String release) throws Exception {
     try (ManagedGroup group = new ManagedGroup(folder)) {
       int port = FreePorts.next();
-      copy("1.2.0/group/released/master", group.directory(port));
+      copy(release + "/group/released/master", group.directory(port));
       Path log = group.directory(port).resolve("appendonlydir/appendonly.aof.2.incr.aof");
       String whole = Files.readString(log);
-      Files.writeString(log, whole.substring(0, whole.indexOf("*3\r\n$3\r\nSET\r\n$4\r\nlate")));
+      Files.writeString(
+          log, whole.substring(0, whole.lastIndexOf("*3\r\n", whole.indexOf("late"))));
 
       ReplicationTestNode server = group.start(port, ManagedGroup.DURABLE);
 

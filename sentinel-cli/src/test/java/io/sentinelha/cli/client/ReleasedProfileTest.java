@@ -10,17 +10,21 @@ import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The profiles that {@code init} of release 1.2.0 wrote for the operator and for the hooks. */
+/** The profiles that {@code init} of earlier releases wrote for the operator and for the hooks. */
 final class ReleasedProfileTest {
 
-  private static final Path GROUP = Path.of("src/test/resources/released/init-1.2.0");
-
   @ParameterizedTest
-  @CsvSource({"profile, admin, admin", "a.test/hooks.profile, node, ''"})
-  void itOpensWithItsSupervisorsLoginsAndAuthority(String name, String user, String serverUser)
-      throws IOException {
-    Path file = GROUP.resolve(name).toRealPath();
-    String password = Files.readString(GROUP.resolve("secrets/" + user)).strip();
+  @CsvSource({
+    "1.2.0, profile, admin, admin",
+    "1.2.0, a.test/hooks.profile, node, ''",
+    "1.3.0, profile, admin, admin",
+    "1.3.0, a.test/hooks.profile, node, ''"
+  })
+  void itOpensWithItsSupervisorsLoginsAndAuthority(
+      String release, String name, String user, String serverUser) throws IOException {
+    Path group = Path.of("src/test/resources/released/init-" + release);
+    Path file = group.resolve(name).toRealPath();
+    String password = Files.readString(group.resolve("secrets/" + user)).strip();
 
     Profile profile = Profile.read(file);
 

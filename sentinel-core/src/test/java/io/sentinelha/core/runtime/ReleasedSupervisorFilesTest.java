@@ -21,6 +21,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -42,7 +43,7 @@ final class ReleasedSupervisorFilesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"1.1.0", "1.2.0"})
+  @ValueSource(strings = {"1.1.0", "1.2.0", "1.3.0"})
   void theGroupAndTheLastVoteSurviveAStartAndAStop(String release) throws Exception {
     Path file = copy(release);
     ConfigFile opened = open(file);
@@ -102,16 +103,19 @@ final class ReleasedSupervisorFilesTest {
         .contains("\"" + m.role() + "\"");
   }
 
-  @Test
-  void theReplicaSetOpens() throws Exception {
-    DurableState.Primary group = open(copy("1.2.0")).config().state().primaries().get(0);
+  @ParameterizedTest
+  @CsvSource({
+    "1.2.0, '4288812322/1.266159476.0;1,acd27bca411c@127.0.0.1:6379,'",
+    "1.3.0, '4290390246/1.2137174066.0;1,9d56120e32d9@127.0.0.1:6379,'"
+  })
+  void theReplicaSetOpens(String release, String start) throws Exception {
+    DurableState.Primary group = open(copy(release)).config().state().primaries().get(0);
 
-    assertThat(group.view().orElseThrow().toString())
-        .startsWith("4288812322/1.266159476.0;1,acd27bca411c@127.0.0.1:6379,");
+    assertThat(group.view().orElseThrow().toString()).startsWith(start);
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"1.1.0", "1.2.0"})
+  @ValueSource(strings = {"1.1.0", "1.2.0", "1.3.0"})
   void theHistoryOpens(String release) throws Exception {
     HistoryStore store = new HistoryStore(open(copy(release)).history());
 
