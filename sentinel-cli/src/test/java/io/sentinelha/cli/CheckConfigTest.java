@@ -207,6 +207,12 @@ final class CheckConfigTest {
   }
 
   @Test
+  void theAclRolesOfValkeyAreRefusedByName() throws Exception {
+    refusesUsers("role reader ~* +ping\n", "", ":1: ACL roles are not supported");
+    refusesUsers("user app on >p role=reader\n", "", ":1: ACL roles are not supported");
+  }
+
+  @Test
   void aFileOfUsersThatNoSupervisorStartsWithIsRefused() throws Exception {
     Path list = folder.resolve("users.acl");
     refusesUsers("user app on >p ~* +nosuch\n", "", list + ":1: Unknown command");

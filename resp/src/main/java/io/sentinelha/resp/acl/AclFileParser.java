@@ -100,6 +100,9 @@ final class AclFileParser {
   }
 
   private void parseLine(String line) {
+    if (line.startsWith("role ")) {
+      throw new IllegalArgumentException(SelectorRuleParser.NO_ROLES);
+    }
     if (!line.startsWith(KEYWORD)) {
       throw new IllegalArgumentException("should start with user keyword followed by the username");
     }

@@ -19,6 +19,9 @@ import java.util.Locale;
  */
 record SelectorRuleParser(CommandTable table) {
 
+  static final String NO_ROLES =
+      "ACL roles are not supported: give each user the rules of its roles, in parentheses";
+
   private static final String UNKNOWN = "Unknown command or category name in ACL";
   private static final String SYNTAX = "Syntax error";
 
@@ -77,7 +80,9 @@ record SelectorRuleParser(CommandTable table) {
           selector.set(command(rule.substring(1)), false);
         }
       }
-      default -> throw new IllegalArgumentException(SYNTAX);
+      default ->
+          throw new IllegalArgumentException(
+              rule.matches("(?i)role=.*|resetroles") ? NO_ROLES : SYNTAX);
     }
   }
 

@@ -2,6 +2,7 @@ package io.sentinelha.cli.settings;
 
 import io.sentinelha.cli.client.CommandFailedException;
 import io.sentinelha.cli.settings.NodeChange.Edit;
+import io.sentinelha.core.acl.AclRules;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.info.NodeFacts;
 import io.sentinelha.core.status.nodeconfig.SettingDrift;
@@ -212,6 +213,8 @@ public final class CopyConfigCommand extends GroupChangeCommand {
       Optional<List<String>> rules =
           Optional.of(source.user(user).definition()).filter(any -> source.hasUser(user));
       if (rules.isPresent()) {
+        RuleValidation.requireRoles(
+            node.address(), node.user(AclRules.DEFAULT_USER), user, source.user(user));
         RuleValidation.require(node.liveConnection(), user, rules.get());
         RuleValidation.whyUnloadable(node, user, rules.get()).ifPresent(this::refuse);
         AofReplayCheck.ofUser(node, user, source.user(user), plan, this::refuse);

@@ -4,6 +4,9 @@ import io.sentinelha.cli.client.CommandFailedException;
 import io.sentinelha.cli.client.Connection;
 import io.sentinelha.cli.client.ErrorReplyException;
 import io.sentinelha.cli.client.NodeConnection;
+import io.sentinelha.core.acl.AclRules;
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.TextValidator;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,6 +67,23 @@ final class RuleValidation {
     return Optional.of(
         "%s could not start again, because the saved user would have %s"
             .formatted(node.address(), cause));
+  }
+
+  /**
+   * Fails the command if a copy of the user would get other rights from the node's roles.
+   *
+   * @param resident any user of that node
+   */
+  static void requireRoles(Endpoint node, AclRules resident, String name, AclRules user) {
+    Optional<String> role = user.roleThatDiffersAt(resident);
+    if (user.isEnabled() && role.isPresent()) {
+      throw new CommandFailedException(
+          TextValidator.visible(
+              ("nothing was changed: the role '%s' of the user '%s' is missing or different on %s, and"
+                      + " this command does not copy roles. Compare the nodes' ACL LIST, correct the role"
+                      + " with ACL SETROLE, which needs Valkey 9.2, and run this command again")
+                  .formatted(role.get(), name, node)));
+    }
   }
 
   /** A rule that is no permission may be a hash, or a password without its ">". */

@@ -10,16 +10,19 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * The rules of one ACL user, applied from left to right as by ACL SETUSER. It says what a user of
  * any server may do, and predicts the effect of a change without making it. A selector is one rule,
- * with its parentheses.
+ * with its parentheses. A role, which Valkey has since 9.2, adds its selectors to its users.
  *
  * <p>Not a record, whose {@code toString} would show password hashes.
  */
@@ -29,32 +32,47 @@ public final class AclRules {
   public static final String DEFAULT_USER = "default";
 
   /** A user that does not exist. */
-  public static final AclRules NONE = new AclRules(List.of());
+  public static final AclRules NONE = new AclRules(List.of(), Map.of());
 
   private static final String PATTERN_RULE = "\\(?[~%&].*";
   private static final String COMMAND_RULE = "\\(?([+-]|db=).*";
+  private static final String ROLE_RULE = "role=";
+
+  /** Any token of ACL LIST that is neither compared in another way nor without effect on rights. */
+  private static final String OTHER_RULE =
+      "(?!\\(?([-+~%&#].*|(db|role)=.*|on|off|nopass|resetchannels|alldbs|(skip-)?sanitize-payload)\\)?$).+";
 
   private final List<String> rules;
 
-  private AclRules(List<String> rules) {
+  /** All roles of the user's server, because a change can assign any of them. */
+  private final Map<String, AclRules> serverRoles;
+
+  private AclRules(List<String> rules, Map<String, AclRules> serverRoles) {
     this.rules = rules;
+    this.serverRoles = serverRoles;
   }
 
   /** The rules must be {@link #withoutPassword}. A selector may be spread over several tokens. */
   public static AclRules of(List<String> tokens) {
-    return new AclRules(joinSelectors(tokens));
+    return new AclRules(joinSelectors(tokens), Map.of());
   }
 
   /** Reads the reply to ACL LIST, and returns the users by name. */
   public static Map<String, AclRules> parse(List<String> lines) {
-    Map<String, AclRules> users = new TreeMap<>();
+    return entries(lines, "user", entries(lines, "role", Map.of()));
+  }
+
+  private static Map<String, AclRules> entries(
+      List<String> lines, String keyword, Map<String, AclRules> roles) {
+    Map<String, AclRules> entries = new TreeMap<>();
     for (String line : lines) {
-      List<String> tokens = List.of(line.split(" "));
-      if (tokens.size() > 2 && tokens.get(0).equals("user")) {
-        users.put(tokens.get(1), of(tokens.subList(2, tokens.size())));
+      List<String> tokens = line.startsWith(keyword) ? List.of(line.split(" ")) : List.of();
+      if (tokens.size() > 2 && tokens.get(0).equals(keyword)) {
+        entries.put(
+            tokens.get(1), new AclRules(joinSelectors(tokens.subList(2, tokens.size())), roles));
       }
     }
-    return users;
+    return entries;
   }
 
   public static List<String> joinSelectors(List<String> tokens) {
@@ -84,7 +102,7 @@ public final class AclRules {
 
   /** The rules must be {@link #withoutPassword}. */
   public AclRules with(List<String> more) {
-    return new AclRules(Stream.concat(rules.stream(), more.stream()).toList());
+    return new AclRules(Stream.concat(rules.stream(), more.stream()).toList(), serverRoles);
   }
 
   /** The rules that turn any user into this one, also on servers without rules for databases. */
@@ -155,10 +173,41 @@ public final class AclRules {
     return tokensLike(COMMAND_RULE).equals(other.tokensLike(COMMAND_RULE));
   }
 
+  /** Compares the rules that have no meaning here. Only meaningful within one release series. */
+  public boolean hasOtherRulesOf(AclRules other) {
+    return tokensLike(OTHER_RULE).equals(other.tokensLike(OTHER_RULE));
+  }
+
+  /** The names of the user's roles. Each assignment replaces the one before. */
+  public Set<String> roles() {
+    List<String> names = List.of();
+    for (String rule : rules) {
+      if (rule.regionMatches(true, 0, ROLE_RULE, 0, ROLE_RULE.length())) {
+        names = List.of(rule.substring(ROLE_RULE.length()).split(","));
+      } else if (is(rule, "resetroles", "reset")) {
+        names = List.of();
+      }
+    }
+    return new TreeSet<>(names);
+  }
+
+  /** A role of this user that the other user's server lacks, or defines differently. */
+  public Optional<String> roleThatDiffersAt(AclRules other) {
+    return roles().stream().filter(name -> !role(name).hasRightsOf(other.role(name))).findFirst();
+  }
+
+  private boolean hasRightsOf(AclRules other) {
+    return hasPatternsOf(other) && hasCommandsOf(other) && hasOtherRulesOf(other);
+  }
+
+  private AclRules role(String name) {
+    return serverRoles.getOrDefault(name, NONE);
+  }
+
   private Set<String> tokensLike(String regex) {
     return rules.stream()
         .flatMap(rule -> Stream.of(rule.split(" ")))
-        .filter(token -> token.matches(regex))
+        .filter(Pattern.compile(regex).asMatchPredicate())
         .collect(Collectors.toSet());
   }
 
@@ -212,7 +261,7 @@ public final class AclRules {
     return isAllowed;
   }
 
-  /** The user's own rules, and those of each selector. */
+  /** The user's own rules, and those of each selector and role. */
   public Stream<List<String>> selectors() {
     List<List<String>> selectors = new ArrayList<>();
     for (String rule : rules) {
@@ -222,6 +271,7 @@ public final class AclRules {
         selectors.add(List.of(rule.substring(1, rule.length() - 1).split(" ")));
       }
     }
+    roles().forEach(name -> selectors.addAll(role(name).selectors().toList()));
     return Stream.concat(Stream.of(rules), selectors.stream());
   }
 

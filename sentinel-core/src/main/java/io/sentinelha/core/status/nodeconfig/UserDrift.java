@@ -83,7 +83,16 @@ public final class UserDrift {
     if (isOpenOnlyThen && name.equals(AclRules.DEFAULT_USER)) {
       return Optional.of(new Difference(name, "has different passwords", true));
     }
-    if (!then.hasPatternsOf(now) || (isSameSeries && !then.hasCommandsOf(now))) {
+    if (!then.roles().equals(now.roles())) {
+      return Optional.of(new Difference(name, "has different roles", true));
+    }
+    Optional<String> role = now.roleThatDiffersAt(then);
+    if (role.isPresent()) {
+      return Optional.of(
+          new Difference(name, "has different permissions in the role '" + role.get() + "'", true));
+    }
+    if (!then.hasPatternsOf(now)
+        || (isSameSeries && !(then.hasCommandsOf(now) && then.hasOtherRulesOf(now)))) {
       return Optional.of(new Difference(name, "has different permissions", true));
     }
     if (isOpenOnlyThen) {
