@@ -105,6 +105,7 @@ final class RestoreMistakesTest {
     assertRefused(
         "cannot load RDB version 15", content -> "REDIS0015\0\1k\1v" + END_WITHOUT_CHECKSUM);
     assertRefused("type or opcode 40 of RDB version 15", content -> "REDIS0015\050\1k\1v");
+    assertRefused("rdbcompression yes", content -> "VCS\1\1\0\1" + content);
     assertRefused("it is empty", content -> "");
     assertRefused("is an archive", content -> "PK" + content);
     assertRefused("has no keys", content -> "REDIS0009" + END_WITHOUT_CHECKSUM);

@@ -10,6 +10,7 @@ import io.sentinelha.server.store.Value;
 import io.sentinelha.server.store.collection.EncodingLimits;
 import io.sentinelha.server.store.collection.HashValue;
 import java.io.IOException;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -107,6 +108,10 @@ public final class RdbReader {
     } else if (type == RdbTypes.HASH_LISTPACK) {
       listpackHash(in.string());
     } else {
+      Optional<String> newer = version.newerContent(type);
+      if (newer.isPresent()) {
+        throw in.unsupported(newer.get());
+      }
       addCollection(in.string(), values.read(type, version));
     }
     expireAt = Items.NEVER;

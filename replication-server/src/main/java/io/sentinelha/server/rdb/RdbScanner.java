@@ -155,6 +155,10 @@ public final class RdbScanner {
   }
 
   private Key key(int type, long expireAt, long idleSeconds, int frequency) throws IOException {
+    Optional<String> newer = version.newerContent(type);
+    if (newer.isPresent()) { // It may be an opcode, which no name follows.
+      throw new UnsupportedContentException(newer.get());
+    }
     Bytes name = Bytes.of(in.string());
     long start = in.offset();
     longestString = 0;

@@ -32,7 +32,9 @@ final class RdbTypes {
   static final int STREAM_4 = 26;
   static final int STREAM_5 = 27;
   static final int ARRAY = 28;
+  static final int PATH_HASH_OF_VALKEY = 23;
 
+  static final int HASH_TEMPLATE = 0xf2;
   static final int SLOT_IMPORT_OR_KEY_METADATA = 0xf3;
   static final int SLOT_INFO = 0xf4;
   static final int FUNCTION = 0xf5;

@@ -64,10 +64,7 @@ record RdbValueSkipper(RdbInput in, RdbVersion version, LongUnaryOperator string
   }
 
   private IOException unknown(int type) {
-    return version.isSupported()
-        ? in.corrupt("unknown type of value or opcode " + type)
-        : new RdbScanner.UnsupportedContentException(
-            "the type or opcode %d of RDB version %d".formatted(type, version.number()));
+    return in.corrupt("unknown type of value or opcode " + type);
   }
 
   /** Each element has this many strings, and then a fixed number of bytes. */

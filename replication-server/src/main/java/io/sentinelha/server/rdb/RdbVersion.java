@@ -7,6 +7,7 @@ import io.sentinelha.resp.config.Settings;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * A version of the RDB format. Redis and Valkey share those up to 11. Valkey continues at 80, with
@@ -28,6 +29,10 @@ public record RdbVersion(int number) {
 
   public static final int HEADER_BYTES = 9;
 
+  /** Describes a file for which {@link #isCompressedStream} holds. */
+  public static final String COMPRESSED_STREAM =
+      "a compressed stream of Valkey 9.2, which this release cannot read (let Valkey save it with 'rdbcompression yes')";
+
   private static final int NEWEST_OF_REDIS = 14;
   private static final int NEWEST_OF_VALKEY = 81;
   private static final int FIRST_WITH_CHECKSUM = 5;
@@ -44,6 +49,11 @@ public record RdbVersion(int number) {
     return text.startsWith("REDIS") || text.startsWith("VALKEY");
   }
 
+  /** Whether Valkey has compressed the whole file, as with {@code rdbcompression lz4}. */
+  public static boolean isCompressedStream(byte[] start) {
+    return new String(start, ISO_8859_1).startsWith("VCS");
+  }
+
   /** Reads the header of a file that the bundled server is to load. */
   static RdbVersion read(RdbInput in) throws IOException {
     return readAny(in).requireSupported();
@@ -53,7 +63,8 @@ public record RdbVersion(int number) {
   static RdbVersion readAny(RdbInput in) throws IOException {
     byte[] header = in.bytes(HEADER_BYTES);
     if (!hasSignature(header)) {
-      throw new RdbException("not an RDB file: wrong signature", 0);
+      throw new RdbException(
+          isCompressedStream(header) ? COMPRESSED_STREAM : "not an RDB file: wrong signature", 0);
     }
     String digits = new String(header, ISO_8859_1).replaceFirst("REDIS|VALKEY", "");
     RdbVersion version = new RdbVersion(digits.matches("\\d+") ? Integer.parseInt(digits) : 0);
@@ -80,9 +91,30 @@ public record RdbVersion(int number) {
     return number >= VALKEY_9.number;
   }
 
-  /** Whether this release knows all types of the version. */
+  /** Whether the bundled server loads the version, unless it meets a type that it lacks. */
   public boolean isSupported() {
     return number <= (isValkey() ? NEWEST_OF_VALKEY : NEWEST_OF_REDIS);
+  }
+
+  /**
+   * Describes a byte that is no known opcode, if it is a type or opcode of a newer server. In a
+   * version whose types are all known, an unknown one is damage instead.
+   */
+  Optional<String> newerContent(int type) {
+    boolean isNewer =
+        isValkey()
+            ? number > VALKEY_9.number && type > RdbTypes.HASH_TIMED_OF_VALKEY
+            : number > NEWEST_OF_REDIS && type > RdbTypes.ARRAY;
+    if (!isNewer) {
+      return Optional.empty();
+    }
+    if (isValkey() && type == RdbTypes.PATH_HASH_OF_VALKEY) {
+      return Optional.of("a path hash of Valkey 9.2");
+    }
+    if (!isValkey() && type == RdbTypes.HASH_TEMPLATE) { // Templates precede all keys.
+      return Optional.of("a compact hash of Redis 8.10");
+    }
+    return Optional.of("the type or opcode %d of RDB version %d".formatted(type, number));
   }
 
   boolean hasChecksum() {

@@ -29,7 +29,6 @@ final class BackupFile implements AutoCloseable {
     void accept(byte[] bytes, int from, int length) throws IOException;
   }
 
-  static final String UNKNOWN_FORMAT = " is neither an RDB file nor an append-only file";
   static final String BY_FILES = "see \"Restore by files\" in the manual's backup.md";
 
   private static final int WINDOW = 256 << 10;
@@ -77,13 +76,20 @@ final class BackupFile implements AutoCloseable {
   RdbScanner scan() {
     byte[] header = header();
     if (!RdbVersion.hasSignature(header) || header.length < RdbVersion.HEADER_BYTES) {
-      throw new CommandFailedException(name + UNKNOWN_FORMAT + (size == 0 ? ": it is empty" : ""));
+      throw new CommandFailedException(
+          unknownFormat(name, header) + (size == 0 ? ": it is empty" : ""));
     }
     try {
       return new RdbScanner(RdbInput.of(from(0), size));
     } catch (IOException e) {
       throw damaged("it begins with " + TextValidator.printable(new String(header, ISO_8859_1)));
     }
+  }
+
+  static String unknownFormat(String name, byte[] header) {
+    return RdbVersion.isCompressedStream(header)
+        ? "%s is %s; or %s".formatted(name, RdbVersion.COMPRESSED_STREAM, BY_FILES)
+        : name + " is neither an RDB file nor an append-only file";
   }
 
   /** A scanner that has read only the fields before the first key; empty if those are damaged. */

@@ -53,22 +53,36 @@ record BackupWorth(Map<Endpoint, NodeFacts> nodes) {
           && whyUnloadable(before.scan().version()).isEmpty()) {
         return Optional.of("every node can load it, but not the new backup");
       }
-      if (after.size() > LARGE_BYTES && before.size() < 2 * after.size()) {
-        return Optional.empty();
-      }
+      return whyMoreData(before, after);
+    } catch (IOException | CommandFailedException e) {
+      return Optional.empty(); // A restore could not use it either.
+    }
+  }
+
+  private static Optional<String> whyMoreData(BackupFile before, BackupFile after)
+      throws IOException {
+    boolean hasHalved = before.size() >= 2 * after.size();
+    if (after.size() > LARGE_BYTES && !hasHalved) {
+      return Optional.empty();
+    }
+    try {
       long enough = Math.max(1, SHRINK_FACTOR * keys(after, Long.MAX_VALUE));
       return keys(before, enough) < enough
           ? Optional.empty()
           : Optional.of("it has at least ten times the keys of the new backup");
-    } catch (IOException | CommandFailedException e) {
-      return Optional.empty(); // A restore could not use it either.
+    } catch (RdbScanner.UnsupportedContentException e) {
+      // A server can still start from such a file.
+      return hasHalved
+          ? Optional.of(
+              "it has at least twice the size of the new backup, and the keys cannot be counted")
+          : Optional.empty();
     }
   }
 
   /** A file that cannot be read as far as its first key may have keys. */
   static boolean mayHaveKeys(Path path) {
     try (BackupFile file = open(path)) {
-      return RdbVersion.hasSignature(file.header()) && keys(file, 1) > 0;
+      return RdbVersion.hasSignature(file.header()) && file.next(file.scan()) != null;
     } catch (IOException | CommandFailedException e) {
       return Files.exists(path);
     }
@@ -87,10 +101,10 @@ record BackupWorth(Map<Endpoint, NodeFacts> nodes) {
     return new BackupFile(path.toString(), FileChannel.open(path));
   }
 
-  private static long keys(BackupFile file, long atMost) {
+  private static long keys(BackupFile file, long atMost) throws IOException {
     RdbScanner scanner = file.scan();
     long keys = 0;
-    while (keys < atMost && file.next(scanner) != null) {
+    while (keys < atMost && scanner.next() != null) {
       keys++;
     }
     return keys;

@@ -116,7 +116,7 @@ record RestoreSource(String argument, AofConversion aof, boolean acceptsPart, Pr
         && !hasCommands(header)
         && Compression.of(header).isEmpty()) {
       requireNoArchive(new String(start, ISO_8859_1), false);
-      throw new CommandFailedException(name() + BackupFile.UNKNOWN_FORMAT);
+      throw new CommandFailedException(BackupFile.unknownFormat(name(), header));
     }
   }
 
