@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Named numbers that a supervisor saves with its group's role, and tells the proxies. Each rule
@@ -43,6 +44,13 @@ public record Marks(Map<String, Long> values) {
 
   public static boolean isValid(String name, long value) {
     return VALID.matcher(name + ":" + value).matches();
+  }
+
+  /** The rest of each name that begins like this. */
+  public Stream<String> namesAfter(String prefix) {
+    return values.keySet().stream()
+        .filter(name -> name.startsWith(prefix))
+        .map(name -> name.substring(prefix.length()));
   }
 
   /** Without the marks whose names begin like this. */

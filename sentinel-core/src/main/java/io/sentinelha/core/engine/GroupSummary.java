@@ -11,13 +11,16 @@ import java.util.stream.Stream;
  *
  * @param vouches whether it has forgotten no failover that it accepted after this master's
  * @param returns the records of replicas that were removed and have returned
+ * @param witnesses the run IDs of the servers that have caught up since they started
  */
 public record GroupSummary(
     Endpoint master,
     boolean vouches,
     List<Endpoint> replicas,
     List<Removal> returns,
-    Optional<MasterLineage> lineage) {
+    Optional<MasterLineage> lineage,
+    ForkLog forks,
+    List<String> witnesses) {
 
   /** How the names of the marks begin that save a summary in the state file. */
   public static final String MARKS = "stock_";
@@ -28,6 +31,7 @@ public record GroupSummary(
   public GroupSummary {
     replicas = List.copyOf(replicas);
     returns = List.copyOf(returns);
+    witnesses = List.copyOf(witnesses);
   }
 
   /** Parses the output of {@link #toString}, and skips unknown fields; empty without a master. */
@@ -45,10 +49,13 @@ public record GroupSummary(
                         .flatMap(value -> Removal.parse(List.of(value.split(","))).stream())
                         .filter(removal -> !removal.isInEffect())
                         .toList(),
-                    values(fields, "lineage=")
-                        .findFirst()
-                        .flatMap(Marks::parse)
-                        .flatMap(MasterLineage::in)));
+                    MasterLineage.in(marks(fields, "lineage=")),
+                    ForkLog.in(marks(fields, "forks=")),
+                    values(fields, "witness=").toList()));
+  }
+
+  private static Marks marks(List<String> fields, String key) {
+    return values(fields, key).findFirst().flatMap(Marks::parse).orElse(Marks.NONE);
   }
 
   private static Stream<Endpoint> addresses(List<String> fields, String key) {
@@ -70,6 +77,10 @@ public record GroupSummary(
     replicas.forEach(replica -> fields.add("replica=" + replica));
     returns.forEach(removal -> fields.add("return=" + String.join(",", removal.tokens())));
     lineage.ifPresent(known -> fields.add("lineage=" + known.addTo(Marks.NONE)));
+    witnesses.forEach(runId -> fields.add("witness=" + runId));
+    if (!forks.equals(ForkLog.NONE)) {
+      fields.add("forks=" + forks.addTo(Marks.NONE));
+    }
     return String.join(" ", fields);
   }
 }

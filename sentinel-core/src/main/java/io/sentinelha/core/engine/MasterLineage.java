@@ -80,8 +80,9 @@ public record MasterLineage(long epoch, History start, List<String> earlier, boo
 
   /** Reads what {@link #addTo} has added; empty if that is missing. */
   public static Optional<MasterLineage> in(Marks marks) {
-    String previous = ids(marks, PREVIOUS).findFirst().orElse("");
-    return ids(marks, ID)
+    String previous = marks.namesAfter(PREVIOUS).findFirst().orElse("");
+    return marks
+        .namesAfter(ID)
         .findFirst()
         .map(id -> start(id, previous, marks.get(ID + id).orElseThrow()))
         .map(
@@ -89,13 +90,7 @@ public record MasterLineage(long epoch, History start, List<String> earlier, boo
                 new MasterLineage(
                     marks.get(EPOCH).orElse(0),
                     start,
-                    ids(marks, EARLIER).toList(),
+                    marks.namesAfter(EARLIER).toList(),
                     marks.get(FOLLOWED).isPresent()));
-  }
-
-  private static Stream<String> ids(Marks marks, String prefix) {
-    return marks.values().keySet().stream()
-        .filter(name -> name.startsWith(prefix))
-        .map(name -> name.substring(prefix.length()));
   }
 }

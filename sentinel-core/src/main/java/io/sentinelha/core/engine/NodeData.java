@@ -45,8 +45,16 @@ public record NodeData(
         reported.filter(h -> !isEmptied && !isMadeUp), reply.keys(), reply.keyStats(), isEmptied);
   }
 
-  /** The same, but a server whose file shows that its keys were deleted has not been emptied. */
-  public NodeData trustingFile() {
+  /**
+   * The same for a server of a lossless group that has not synced since its start or its promotion.
+   * If its offset or its file shows writes, then clients have deleted its keys.
+   */
+  public NodeData trustingWrites(NodeInfo reply) {
+    long offset = reply.replicaOffset().orElse(0);
+    Optional<History> written = reply.history().filter(h -> offset > 1 && offset >= h.offset());
+    if (written.isPresent() && reply.report().isEmpty() && !reply.isLoading()) {
+      return new NodeData(written, keys, stats, false);
+    }
     return history.isEmpty() && stats.aof().content() == AofState.Content.WRITES
         ? new NodeData(history, keys, stats, false)
         : this;

@@ -18,7 +18,12 @@ final class GroupSummaryTest {
             true,
             List.of(new Endpoint("::1", 6380), new Endpoint("10.0.0.3", 6379)),
             List.of(new Removal(Removal.Kind.REPLICA, "10.0.0.3:6379", 7, Removal.State.RETURNED)),
-            MasterLineage.of(4, new History("b", "a", 90, 61), true, first));
+            MasterLineage.of(4, new History("b", "a", 90, 61), true, first),
+            ForkLog.NONE
+                .withPromotion(new History("b", "a", 90, 61))
+                .withPromotion(new History("c", "b", 90, 91))
+                .withFollower("b"),
+            List.of("r1", "r2"));
 
     assertThat(summary.lineage().orElseThrow().earlier()).containsExactly("a");
     assertThat(GroupSummary.parse(summary.toString())).contains(summary);
@@ -31,7 +36,13 @@ final class GroupSummaryTest {
                 "master=db1:1 later=1 replica=a\nb:1 replica=db2:0 return=replica,db3:1,7,removed lineage=?"))
         .contains(
             new GroupSummary(
-                new Endpoint("db1", 1), false, List.of(), List.of(), Optional.empty()));
+                new Endpoint("db1", 1),
+                false,
+                List.of(),
+                List.of(),
+                Optional.empty(),
+                ForkLog.NONE,
+                List.of()));
     assertThat(GroupSummary.parse("vouches=1")).isEmpty();
   }
 }

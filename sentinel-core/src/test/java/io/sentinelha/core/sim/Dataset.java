@@ -21,6 +21,9 @@ public final class Dataset {
   /** The entry that deletes all keys. The writes before it still count as contained. */
   static final int FLUSH = -3;
 
+  /** A published message, which is replicated but changes no key. */
+  static final int MESSAGE = -4;
+
   private String stream;
   private String previous = NO_STREAM;
   private long forkedAt = -1;
@@ -29,7 +32,7 @@ public final class Dataset {
   private int size;
   private long expiringKeys;
   private long expiries;
-  private long flushed;
+  private long keyless;
 
   private Dataset(String stream, long origin, int[] entries, int size) {
     this.stream = stream;
@@ -59,7 +62,7 @@ public final class Dataset {
     Dataset copy = new Dataset(id, from, Arrays.copyOf(entries, Math.max(16, size)), size);
     copy.expiringKeys = expiringKeys;
     copy.expiries = expiries;
-    copy.flushed = flushed;
+    copy.keyless = keyless;
     return copy;
   }
 
@@ -73,7 +76,7 @@ public final class Dataset {
   }
 
   long keys() {
-    return size - 2 * expiries - flushed;
+    return size - 2 * expiries - keyless;
   }
 
   long expiring() {
@@ -87,7 +90,7 @@ public final class Dataset {
 
   /** The number of client writes and expiries. */
   long changes() {
-    return Arrays.stream(entries, 0, size).filter(entry -> entry != 0).count();
+    return Arrays.stream(entries, 0, size).filter(entry -> entry != 0 && entry != MESSAGE).count();
   }
 
   boolean isEmpty() {
@@ -118,7 +121,8 @@ public final class Dataset {
     entries[size++] = entry;
     expiringKeys += entry == EXPIRING_KEY ? 1 : 0;
     expiries += entry == EXPIRY ? 1 : 0;
-    flushed += entry == FLUSH ? keys() : 0;
+    keyless += entry == MESSAGE ? 1 : 0;
+    keyless += entry == FLUSH ? keys() : 0;
   }
 
   /** Switches to a new replication ID and keeps the current one as the secondary ID. */
@@ -126,6 +130,12 @@ public final class Dataset {
     previous = stream;
     forkedAt = offset() + 1;
     stream = newStream;
+  }
+
+  /** A snapshot has only one replication ID. */
+  void forgetPrevious() {
+    previous = NO_STREAM;
+    forkedAt = -1;
   }
 
   /** Replaces the replication ID without keeping the old one. */

@@ -339,6 +339,8 @@ public final class SimulatedDataServer extends SimulatedHost {
     } else if (isMaster() && with != StartupData.EMPTY) {
       // The snapshot's replication ID becomes the previous one.
       participant.changeHistory(() -> data.fork(world.newId()));
+    } else if (isAlwaysRedis) {
+      data.forgetPrevious();
     }
     lacksBacklog = isMaster() && (isAppendOnly || with == StartupData.EMPTY);
     replication.begin();
@@ -367,6 +369,9 @@ public final class SimulatedDataServer extends SimulatedHost {
 
   void replace(Dataset by) {
     Dataset before = data;
+    if (isAlwaysRedis) {
+      by.forgetPrevious();
+    }
     participant.changeHistory(() -> data = by);
     hasLoaded = by.keys() > 0;
     aof.fullSyncEnded(before, world.scheduler.now());
@@ -490,6 +495,9 @@ public final class SimulatedDataServer extends SimulatedHost {
               from.link(), attempt, refusesInfo ? Optional.empty() : Optional.of(info())));
     } else if (request instanceof LinkRequest.Hello hello) {
       publish(hello.payload());
+      if (startsWithoutRole && isMaster() && !areWritesPaused()) {
+        append(Dataset.MESSAGE); // So even a master that refuses writes moves away from its fork.
+      }
       for (SimulationObserver observer : world.observers()) {
         observer.helloPublished(this, hello.payload());
       }

@@ -76,13 +76,7 @@ final class StockFaults {
 
   /** With appendfsync always, any number of servers may restart with their disks. */
   private void crashWithDisks() {
-    SimulatedDataServer master = master();
-    if (master.syncsEveryWrite
-        && master.isMaster()
-        && master.isRunning()
-        && random.nextInt(4) == 0) {
-      master.append(Dataset.FLUSH);
-    }
+    sometimesFlush(master());
     for (SimulatedDataServer server : world.servers()) {
       if (server.syncsEveryWrite && !hasLostData && server.isAlive() && random.nextInt(4) > 0) {
         restart(server, StartupData.DATA);
@@ -107,6 +101,14 @@ final class StockFaults {
     world.scheduler.in(
         2_000 + random.nextInt(2_000),
         () -> world.allHosts().forEach(host -> cut(master, host, 4_000)));
+    world.scheduler.in(5_000, () -> sometimesFlush(master));
+  }
+
+  private void sometimesFlush(SimulatedDataServer master) {
+    if (master.isMaster() && master.isRunning() && random.nextInt(4) == 0) {
+      world.journal.note(master, "deletes all keys");
+      master.append(Dataset.FLUSH);
+    }
   }
 
   private void restart(SimulatedDataServer server, StartupData with) {
@@ -196,7 +198,7 @@ final class StockFaults {
 
   /** Sometimes partitions a leader at one of its steps, which a random moment would rarely hit. */
   void interrupt(SimulatedSentinel leader) {
-    if (random.nextInt(8) == 0) {
+    if (random.nextInt(world.seed % 5 == 0 ? 2 : 8) == 0) {
       world.scheduler.in(random.nextInt(30), () -> cut(leader, world.allHosts()));
     }
   }

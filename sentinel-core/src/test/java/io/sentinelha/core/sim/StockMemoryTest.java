@@ -181,6 +181,32 @@ final class StockMemoryTest {
     group.assertRecovers();
   }
 
+  @Test
+  void theOrderOfTwoMastersWithoutACommonIdOutlastsItToo() {
+    group.writeWithout(first, third);
+    List.of(first, second).forEach(SimulatedHost::kill);
+    List.of(first, second).forEach(SimulatedHost::restart);
+    group.writes.writeUntilAcknowledged(first);
+    world.run(2_000);
+    world.supervisors().forEach(SimulatedHost::kill);
+    first.kill();
+    first.restart(StartupData.EMPTY);
+
+    group.assertRecovers();
+  }
+
+  @Test
+  void serversWithSnapshotsStayWitnessesInARestartOfAllSupervisors() {
+    world.servers().forEach(server -> server.isAppendOnly = false);
+    world.supervisors().forEach(SimulatedHost::kill);
+    first.kill();
+
+    world.supervisors().forEach(SimulatedHost::restart);
+
+    world.runUntil("a replica takes over", () -> second.isMaster() || third.isMaster(), 10_000);
+    group.assertRecovers();
+  }
+
   /** The first server stays a master, with more unconfirmed writes than the second confirms. */
   private void replaceIsolatedMaster() {
     group.writeWithout(first, third);

@@ -71,9 +71,16 @@ public final class StockRun implements SimulationObserver {
 
   @Override
   public void announced(SimulatedSentinel who, Notice notice) {
+    if (notice.event().equals("+elected-leader")) {
+      world.servers().forEach(s -> world.journal.note(s, describe(s)));
+    }
     if (world.scheduler.now() < faultsUntil && LEADER_STEPS.contains(notice.event())) {
       faults.interrupt(who);
     }
+  }
+
+  private String describe(SimulatedDataServer server) {
+    return server.describe() + "lacks " + writes.missingOn(server).size();
   }
 
   private RunOutcome run() {

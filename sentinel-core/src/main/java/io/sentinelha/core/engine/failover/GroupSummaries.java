@@ -6,7 +6,6 @@ import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.GroupSummary;
 import io.sentinelha.core.engine.LinkRequest;
-import io.sentinelha.core.engine.MasterLineage;
 import io.sentinelha.core.engine.Removal;
 import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.context.EngineContext;
@@ -75,7 +74,9 @@ public record GroupSummaries(EngineContext ctx, MonitoredMaster master) {
         master.removals.all().stream()
             .filter(r -> r.kind() == Removal.Kind.REPLICA && !r.isInEffect())
             .toList(),
-        master.stock.lineage);
+        master.stock.lineage,
+        master.stock.forks,
+        master.stock.witnesses);
   }
 
   private boolean namesMaster(GroupSummary summary) {
@@ -92,12 +93,7 @@ public record GroupSummaries(EngineContext ctx, MonitoredMaster master) {
     summary.returns().forEach(new RemovalTracker(ctx, master)::add);
     summary.replicas().forEach(this::addReplica);
     master.stock.hasReplicaList |= summary.vouches() && !summary.replicas().isEmpty();
-    Optional<MasterLineage> later =
-        summary.lineage().filter(theirs -> master.stock.lineage.map(theirs::isAfter).orElse(true));
-    if (later.isPresent() && later.get().epoch() <= master.configEpoch.value()) {
-      master.stock.lineage = later;
-      master.changed();
-    }
+    new RedisRecords(master).learn(summary);
     master.scheduleEvaluation();
   }
 

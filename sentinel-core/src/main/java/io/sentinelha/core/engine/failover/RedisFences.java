@@ -3,7 +3,6 @@ package io.sentinelha.core.engine.failover;
 import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.Guard;
 import io.sentinelha.core.engine.LinkRequest;
-import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.model.DataNode;
@@ -56,14 +55,13 @@ record RedisFences(EngineContext ctx, MonitoredMaster master) {
   }
 
   /**
-   * If the master is certain, any other node in its role lost its quorum of replicas in an earlier
-   * failover, or never had one.
+   * A former master needs one too: an earlier leader's REPLICAOF may be on its way, and would let
+   * it confirm writes.
    */
   private boolean needsFence(DataNode node) {
     // REPLICAOF would end a bundled replica's refusal, which protects its data.
     boolean refusesMaster = node.info().masterLostWrites() || node.info().refusesEmptyMaster();
-    boolean mayConfirm = node.role.reported == Role.REPLICA || !MasterTrust.isCertain(master);
-    return node == master.node() || (mayConfirm && !refusesMaster);
+    return node == master.node() || !refusesMaster;
   }
 
   /**

@@ -39,7 +39,7 @@ record RedisQuorum(MonitoredMaster master, List<DataNode> stopped) {
         && witnesses.size() < needed(master)
         && new RedisRecovery(master)
             .source(stopped)
-            .filter(source -> RedisRanks.hasAllOf(candidate, source))
+            .filter(source -> ranks.hasAllOf(candidate, source))
             .filter(source -> !isContested(source))
             .filter(source -> !new RedisRecovery(master).mayHaveDeletedKeysOf(source))
             .isPresent();

@@ -6,7 +6,11 @@ import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MasterReport;
 import io.sentinelha.core.engine.model.MonitoredMaster;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Compares stock servers by the confirmed writes that they hold. They store no term, so replication
@@ -18,85 +22,128 @@ record RedisRanks(MonitoredMaster master) {
   boolean covers(DataNode one, DataNode other) {
     return hasAllOf(one, other)
         || hasOvertaken(one, other)
-        || isFurtherInMastersHistory(one, other)
+        || isFurtherInMastersHistory(one, other);
+  }
+
+  boolean hasAllOf(DataNode one, DataNode other) {
+    return one == other || progress(one, other.data()) >= other.data().offset();
+  }
+
+  /**
+   * Only an elected master gets replicas, so what it did not inherit from its predecessors was
+   * never confirmed. A partial sync changes the replication ID before the backlog arrives, so the
+   * ID alone is not enough.
+   */
+  private boolean hasOvertaken(DataNode one, DataNode other) {
+    Set<String> closed = closedHistories(one);
+    long end = other.data().offset();
+    return heldBy(other.data()).entrySet().stream()
+            .anyMatch(held -> held.getValue() == end && closed.contains(held.getKey()))
+        || (one.info().linkedUntil() != EngineTime.NEVER
+            && other.data().continuesIn(one.data())
+            && one.data().offset() >= end);
+  }
+
+  /** The histories before a master that had a replica, if the server has all that it inherited. */
+  private Set<String> closedHistories(DataNode node) {
+    Set<String> closed = new HashSet<>();
+    boolean isClosed = false;
+    for (Map.Entry<String, Long> held : heldBy(node.data()).entrySet()) {
+      if (isClosed) {
+        closed.add(held.getKey());
+      }
+      isClosed |=
+          master
+              .stock
+              .forks
+              .entry(held.getKey())
+              .filter(fork -> fork.wasFollowed() && held.getValue() >= fork.offset())
+              .isPresent();
+    }
+    // A master that went on from an append-only file has no ID in common with its predecessors.
+    master
+        .stock
+        .lineage
+        .filter(last -> last.wasFollowed() && progress(node, last.data()) >= last.start().offset())
+        .ifPresent(last -> closed.addAll(last.earlier()));
+    return closed;
+  }
+
+  /** If the master is certain, no other server has confirmed a write since it was promoted. */
+  private boolean isFurtherInMastersHistory(DataNode one, DataNode other) {
+    if (!MasterTrust.isCertain(master)) {
+      return false;
+    }
+    boolean isShownByReport =
+        master.topology.hasLostData()
+            ? isFurtherIn(master.node().restartTracker.before(), one, other)
+            : lastReport()
+                .filter(last -> !mayHaveLaterHistory(other, last.data(), last.receivedAt()))
+                .filter(last -> isFurtherIn(last.data(), one, other))
+                .isPresent();
+    return isShownByReport
         || master
             .stock
             .lineage
-            .filter(lineage -> isFurtherInLineage(lineage, one, other))
+            .filter(saved -> saved.epoch() == master.configEpoch.value())
+            .filter(saved -> !mayHaveLaterHistory(other, saved.data(), Long.MIN_VALUE))
+            .filter(saved -> isFurtherIn(saved.data(), one, other))
             .isPresent();
   }
 
-  static boolean hasAllOf(DataNode one, DataNode other) {
-    return one == other || one.data().progressIn(other.data()).orElse(-1) >= other.data().offset();
+  private boolean isFurtherIn(NodeData history, DataNode one, DataNode other) {
+    return progress(one, history)
+        >= other.data().progressIn(history).orElseGet(() -> mostConfirmed(other.data(), history));
   }
 
   /**
-   * Only an elected master gets replicas, so what it did not inherit was never confirmed. A partial
-   * sync changes the replication ID before the backlog arrives, so the ID alone is not enough.
+   * Data without an ID of the master's may precede that master, or descend from it through two
+   * promotions. Offsets run on, so a descendant has no confirmed write beyond its last promotion.
    */
-  private static boolean hasOvertaken(DataNode one, DataNode other) {
-    return one.info().linkedUntil() != EngineTime.NEVER
-        && other.data().continuesIn(one.data())
-        && one.data().offset() >= other.data().offset();
+  private long mostConfirmed(NodeData data, NodeData history) {
+    return idsUpTo(history).stream().anyMatch(data::hasId)
+        ? history.inheritedOffset()
+        : Math.max(history.inheritedOffset(), data.inheritedOffset());
   }
 
-  private boolean isFurtherInMastersHistory(DataNode one, DataNode other) {
-    if (master.topology.hasLostData() && MasterTrust.isCertain(master)) {
-      return isFurtherIn(master.node().restartTracker.before(), one, other);
+  /** The master may have restarted or been promoted again since it was seen. */
+  private boolean mayHaveLaterHistory(DataNode node, NodeData history, long seenAt) {
+    long linkedUntil = node.info().linkedUntil();
+    return (node == master.node() || (linkedUntil != EngineTime.NEVER && linkedUntil >= seenAt))
+        && node.data()
+            .history()
+            .filter(own -> !history.hasId(own.id()) && !idsUpTo(history).contains(own.id()))
+            .isPresent();
+  }
+
+  /** The replication IDs of this master and of its predecessors. */
+  private Set<String> idsUpTo(NodeData history) {
+    Set<String> ids = new HashSet<>(heldBy(history).keySet());
+    ids.addAll(
+        master
+            .stock
+            .lineage
+            .filter(saved -> ids.contains(saved.start().id()))
+            .map(MasterLineage::earlier)
+            .orElse(List.of()));
+    return ids;
+  }
+
+  /** Like {@link NodeData#progressIn}, but across all known promotions; -1 if there is none. */
+  long progress(DataNode node, NodeData history) {
+    Map<String, Long> own = heldBy(node.data());
+    long most = node.data().progressIn(history).orElse(-1);
+    boolean isCurrent = true;
+    for (Map.Entry<String, Long> theirs : heldBy(history).entrySet()) {
+      long held = own.getOrDefault(theirs.getKey(), -1L);
+      most = Math.max(most, isCurrent ? held : Math.min(held, theirs.getValue()));
+      isCurrent = false;
     }
-    return lastReport()
-        .or(() -> master.stock.lastReport.filter(last -> spans(last.data(), one, other)))
-        .filter(last -> !mayHaveLaterHistory(other, last) && isFurtherIn(last.data(), one, other))
-        .isPresent();
+    return most;
   }
 
-  /** The same for a master that this supervisor has not seen since its own start. */
-  private boolean isFurtherInLineage(MasterLineage lineage, DataNode one, DataNode other) {
-    NodeData start = lineage.data();
-    boolean isLatest =
-        lineage.epoch() == master.configEpoch.value() && MasterTrust.isCertain(master);
-    boolean mayBeLater =
-        (other == master.node() || other.info().linkedUntil() != EngineTime.NEVER)
-            && other
-                .data()
-                .history()
-                .filter(own -> !start.hasId(own.id()) && !lineage.earlier().contains(own.id()))
-                .isPresent();
-    boolean isEarlier =
-        other.data().continuesIn(start)
-            || other
-                .data()
-                .history()
-                .filter(own -> lineage.earlier().contains(own.id()))
-                .isPresent();
-    return (isLatest || (lineage.wasFollowed() && isEarlier) || spans(start, one, other))
-        && !mayBeLater
-        && isFurtherIn(start, one, other);
-  }
-
-  /**
-   * A server outside the master's history has at most the confirmed writes that the master
-   * inherited.
-   */
-  private static boolean isFurtherIn(NodeData history, DataNode one, DataNode other) {
-    return one.data().progressIn(history).orElse(-1)
-        >= other.data().progressIn(history).orElse(history.inheritedOffset());
-  }
-
-  /** The master may have restarted or been promoted again unseen. */
-  private boolean mayHaveLaterHistory(DataNode node, MasterReport last) {
-    return (node == master.node() || node.info().linkedUntil() >= last.receivedAt())
-        && node.data().history().filter(own -> !last.data().hasId(own.id())).isPresent();
-  }
-
-  /**
-   * Once a master has had a replica, what it inherited from its predecessor holds in all later
-   * epochs.
-   */
-  private static boolean spans(NodeData history, DataNode successor, DataNode predecessor) {
-    return successor.info().linkedUntil() != EngineTime.NEVER
-        && successor.data().hasIdOf(history)
-        && predecessor.data().continuesIn(history);
+  private Map<String, Long> heldBy(NodeData data) {
+    return master.stock.forks.heldBy(data);
   }
 
   Optional<MasterReport> lastReport() {

@@ -102,8 +102,8 @@ record RedisRecovery(MonitoredMaster master) {
             r -> last.absent().contains(r.address) || new RedisWitnesses(master).isWitness(r));
   }
 
-  private static boolean isCurrent(DataNode node, MasterReport last) {
-    return node.data().progressIn(last.data()).orElse(-1) >= last.data().offset();
+  private boolean isCurrent(DataNode node, MasterReport last) {
+    return new RedisRanks(master).progress(node, last.data()) >= last.data().offset();
   }
 
   private static long keys(DataNode node) {

@@ -79,6 +79,6 @@ public record RedisSuccession(EngineContext ctx, MonitoredMaster master) {
                         source ->
                             source == master.node()
                                 ? Optional.of(source)
-                                : bestReplica(n -> RedisRanks.hasAllOf(n, source))));
+                                : bestReplica(n -> new RedisRanks(master).hasAllOf(n, source))));
   }
 }

@@ -1,9 +1,7 @@
 package io.sentinelha.core.engine.failover;
 
 import io.sentinelha.core.engine.Endpoint;
-import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.LinkRequest;
-import io.sentinelha.core.engine.MasterLineage;
 import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.LastInfo;
@@ -20,15 +18,25 @@ public record RedisWitnesses(MonitoredMaster master) {
 
   /** Applies a node's INFO. This runs at every level, so that a group can be raised to lossless. */
   public void reported(DataNode node, LastInfo before) {
+    boolean isNewProcess = !node.info().runId().equals(before.runId());
+    RedisRecords records = new RedisRecords(master);
+    if (isNewProcess) {
+      records.forgetWitness(before.runId());
+    }
     if (node == master.current()) {
       masterReported();
-      return;
+    } else {
+      replicaReported(node, isNewProcess);
     }
+    records.reported(node);
+  }
+
+  private void replicaReported(DataNode node, boolean isNewProcess) {
     node.witness.compare(node.info());
     if (node.file.awaitsRewrite() && Fencing.of(master) == Fencing.REDIS && node.link.canSend(1)) {
       node.send(new LinkRequest.ReadFsync());
     }
-    if (!node.info().runId().equals(before.runId()) && Fencing.of(master) == Fencing.REDIS) {
+    if (isNewProcess && Fencing.of(master) == Fencing.REDIS) {
       master.current().scheduleInfo(); // It shows how far the new process must catch up.
     }
   }
@@ -60,18 +68,8 @@ public record RedisWitnesses(MonitoredMaster master) {
             .toList();
     master.stock.lastReport =
         Optional.of(new MasterReport(master.configEpoch, info.receivedAt(), node.data(), absent));
-    if (master.stock.vouches) {
-      saveLineage(node.data().history().orElseThrow(), !info.attached().isEmpty());
-    }
-  }
-
-  private void saveLineage(History history, boolean isFollowed) {
-    Optional<MasterLineage> lineage =
-        MasterLineage.of(master.configEpoch.value(), history, isFollowed, master.stock.lineage);
-    if (!lineage.equals(master.stock.lineage)) {
-      master.stock.lineage = lineage;
-      master.changed();
-    }
+    new RedisRecords(master)
+        .masterReported(node.data().history().orElseThrow(), !info.attached().isEmpty());
   }
 
   boolean isWitness(DataNode node) {
@@ -85,8 +83,14 @@ public record RedisWitnesses(MonitoredMaster master) {
     boolean isFormerMaster =
         (node != master.node() || (node.isFenced() && !MasterTrust.isCertain(master)))
             && !node.witness.hasRestarted()
-            && (isAppendOnly || !info.isReplica());
-    return node.witness.hasCaughtUp() || hadFullSync || isFormerMaster || hasForkedSinceStart(node);
+            && (isAppendOnly
+                || !info.isReplica()
+                || (info.wasNeverSynced() && node.data().hasForked()));
+    return node.witness.hasCaughtUp()
+        || master.stock.witnesses.contains(info.runId())
+        || hadFullSync
+        || isFormerMaster
+        || hasForkedSinceStart(node);
   }
 
   /**

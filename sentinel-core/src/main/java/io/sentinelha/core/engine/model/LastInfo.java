@@ -161,7 +161,7 @@ public record LastInfo(
         reply.keys().isPresent() ? reply.keys() : keys,
         reply.isFailingOver(),
         reply.role().equals(Optional.of(Role.REPLICA)),
-        isLossless && reply.linkDownSeconds() < 0 ? updated.trustingFile() : updated,
+        isLossless && reply.linkDownSeconds() < 0 ? updated.trustingWrites(reply) : updated,
         isMaster && isSameProcess ? promoted : EngineTime.NEVER,
         reply.synchronizing().stream().map(canonical).toList());
   }

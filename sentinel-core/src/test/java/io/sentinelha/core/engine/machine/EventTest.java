@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import io.sentinelha.core.engine.Electorate;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.ForkLog;
 import io.sentinelha.core.engine.GroupSummary;
 import io.sentinelha.core.engine.HandoverRequest;
 import io.sentinelha.core.engine.LinkId;
@@ -43,7 +44,14 @@ final class EventTest {
           Map.entry(HandoverRequest.class, new HandoverRequest("unknown", "unknown")),
           Map.entry(
               GroupSummary.class,
-              new GroupSummary(Endpoint.NOWHERE, true, List.of(), List.of(), Optional.empty())),
+              new GroupSummary(
+                  Endpoint.NOWHERE,
+                  true,
+                  List.of(),
+                  List.of(),
+                  Optional.empty(),
+                  ForkLog.NONE,
+                  List.of())),
           Map.entry(LinkId.class, new LinkId(99)),
           Map.entry(DiscardConsent.class, new DiscardConsent(1, "r", new Position("a", 1))),
           Map.entry(

@@ -1,0 +1,94 @@
+package io.sentinelha.core.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sentinelha.core.engine.model.NodeSnapshot;
+import io.sentinelha.core.sim.SimulatedDataServer.StartupData;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** What unfinished failovers leave behind in a lossless group of Redis servers. */
+final class StockPromotionTest {
+
+  private final LosslessGroup group = LosslessGroup.ofStockServers();
+  private final SimulationRun world = group.world;
+  private final SimulatedDataServer first = group.server(1);
+  private final SimulatedDataServer second = group.server(2);
+  private final SimulatedDataServer third = group.server(3);
+
+  @Test
+  void aDelayedDemotionDoesNotGiveAReplacedMasterAReplica() {
+    replaceFirstBySecond();
+    SimulatedSupervisor earlierLeader = group.awaitEvent("+selected-slave");
+    group.forgetEvents();
+    world.isolate(earlierLeader);
+    world.isolate(second);
+    world.run(900);
+    world.supervisors().stream()
+        .filter(s -> s != earlierLeader)
+        .forEach(s -> world.network.restore(s, first));
+    group.awaitEvent("+selected-slave");
+
+    world.supervisors().forEach(s -> world.network.cut(s, first));
+    world.network.restore(earlierLeader, first);
+    world.network.restore(second, first);
+    group.writeEverywhere(4_000);
+
+    group.assertRecovers();
+  }
+
+  @Test
+  void aServerThatWasPromotedTwiceUnseenIsNotTakenForAnOldOne() {
+    group.writeWithout(first, third);
+    world.isolate(second);
+    first.kill();
+    promoteAndFence(second);
+    promoteAndFence(second);
+    world.network.heal();
+
+    world.run(10_000);
+
+    assertThat(third.promotions).isZero();
+    group.writes.assertAllAreOn(second);
+  }
+
+  @Test
+  void aServerThatWasPromotedTwiceTakesOverAfterARestartOfAllSupervisors() {
+    group.writeWithout(first, third);
+    world.isolate(third);
+    first.kill();
+    for (int i = 0; i < 2; i++) {
+      promoteAndFence(second);
+      world.run(3_000);
+    }
+    world.supervisors().forEach(SimulatedHost::kill);
+    first.restart(StartupData.EMPTY);
+
+    group.assertRecovers();
+  }
+
+  @Test
+  void aFencedMasterWithoutKeysIsNotTakenForANewDisk() {
+    group.writeWithout(first, third);
+    first.append(Dataset.FLUSH);
+    first.replicaOf(Optional.of(NodeSnapshot.NO_MASTER));
+    world.supervisors().forEach(SimulatedHost::kill);
+    second.kill();
+    second.restart(StartupData.EMPTY);
+
+    group.assertRecovers();
+  }
+
+  private void replaceFirstBySecond() {
+    group.writeWithout(first, third);
+    world.isolate(first);
+    group.writes.writeUntilAcknowledged(second);
+  }
+
+  /** As when a leader fails after its promotion, and the next one begins again. */
+  private static void promoteAndFence(SimulatedDataServer server) {
+    server.replicaOf(Optional.empty());
+    server.append(Dataset.MESSAGE);
+    server.replicaOf(Optional.of(NodeSnapshot.NO_MASTER));
+  }
+}
