@@ -17,7 +17,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
-import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,8 +47,11 @@ final class HostResolver implements AutoCloseable {
   /** After a restart, the first neighbours that are tried may have been deleted too. */
   private static final int MAX_NEIGHBOURS = 16;
 
-  /** How glibc and musl word a lookup to which DNS gave no answer. */
-  private static final Pattern NO_ANSWER = Pattern.compile("failure in name resolution|Try again");
+  /** Longer than DNS allows, so the system rejects a name with this label without a query. */
+  private static final String IMPOSSIBLE_LABEL = "x".repeat(64);
+
+  /** What glibc reports instead if a search domain has a wildcard. It cannot be provoked. */
+  private static final String NO_DATA = ": No address associated with hostname";
 
   private final Resolver resolver;
   private final BiConsumer<String, Optional<String>> listener;
@@ -182,9 +184,7 @@ final class HostResolver implements AutoCloseable {
     } catch (UnknownHostException | RuntimeException e) { // The future must always complete.
       reason = String.valueOf(e.getMessage());
     }
-    // An embedding JVM may cache a failure, and then repeats only the name.
-    boolean mayBeOutage = reason.equals(host) || NO_ANSWER.matcher(reason).find();
-    boolean isGone = found.isEmpty() && !mayBeOutage && isGone(host);
+    boolean isGone = found.isEmpty() && isGone(host, reason);
     CompletableFuture<Optional<String>> waiting;
     Optional<String> address;
     boolean isFirstFailure;
@@ -213,7 +213,7 @@ final class HostResolver implements AutoCloseable {
   }
 
   /** Whether an unresolved name was really deleted: another name in its domain still resolves. */
-  private boolean isGone(String host) {
+  private boolean isGone(String host, String reason) {
     String domain = domainOf(host);
     List<String> neighbours;
     synchronized (names) {
@@ -228,7 +228,24 @@ final class HostResolver implements AutoCloseable {
               .limit(MAX_NEIGHBOURS)
               .toList();
     }
-    return neighbours.stream().anyMatch(this::resolves);
+    return meansUnknownName(host, reason) && neighbours.stream().anyMatch(this::resolves);
+  }
+
+  /**
+   * Java gives no error code, only a text in the system's language. So this compares the text with
+   * that for a name which cannot exist. Any other failure may be an outage, during which a cache
+   * can still have the neighbours.
+   */
+  private boolean meansUnknownName(String host, String reason) {
+    // A JVM that caches a failure repeats only the name, so each sample has a new one.
+    String sample = IMPOSSIBLE_LABEL + System.nanoTime() + ".invalid";
+    try {
+      resolver.find(sample);
+      return false;
+    } catch (UnknownHostException | RuntimeException e) {
+      String expected = String.valueOf(e.getMessage()).replace(sample, host);
+      return !reason.equals(host) && (reason.equals(expected) || reason.equals(host + NO_DATA));
+    }
   }
 
   private boolean resolves(String host) {

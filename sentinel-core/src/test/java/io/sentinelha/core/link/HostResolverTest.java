@@ -113,7 +113,7 @@ final class HostResolverTest {
   void aNameIsGivenUpOnlyIfAnotherOfItsDomainIsFound() throws Exception {
     HostResolver.Resolver dns =
         name -> {
-          if (name.startsWith("gone")) {
+          if (!name.equals("a.here")) {
             throw new UnknownHostException(name + ": Name or service not known");
           }
           return List.of("10.0.0.1");
@@ -136,13 +136,21 @@ final class HostResolverTest {
 
   @ParameterizedTest
   @CsvSource({
-    ": Name or service not known, false",
-    ": Temporary failure in name resolution, true",
-    "'', true"
+    ": Name or service not known, : Name or service not known, false",
+    ": Name or service not known, : No address associated with hostname, false",
+    ": Name or service not known, : Temporary failure in name resolution, true",
+    ": Name or service not known, : System error, true",
+    ": Name or service not known, '', true",
+    ": Nome o servizio sconosciuto, : Nome o servizio sconosciuto, false",
+    ": Nome o servizio sconosciuto, : Errore temporaneo nella risoluzione del nome, true"
   })
-  void theNamesOfADeletedNamespaceHaveNoAddress(String error, boolean isKept) throws Exception {
+  void theNamesOfADeletedNamespaceHaveNoAddress(String unknownName, String error, boolean isKept)
+      throws Exception {
     HostResolver.Resolver dns =
         name -> {
+          if (name.endsWith(".invalid")) {
+            throw new UnknownHostException(name + unknownName);
+          }
           if (name.contains(".shop.")) {
             throw new UnknownHostException(name + error);
           }
