@@ -1,3 +1,3 @@
 #!/bin/bash
-# leave.sh COMMAND...: the pre-delete hook. If it failed, Helm would leave the release half deleted.
+# leave.sh COMMAND...: the hook of an uninstall, which must not fail if the supervisors are down.
 "$@" || echo "The supervisors may still monitor this group. If they report it, run: sentinel remove $MASTER_SET --force"

@@ -131,8 +131,10 @@ nodeSelector: {{ toJson .values.nodeSelector }}
 tolerations: {{ toJson .values.tolerations }}
 securityContext: {{ include "ha.override" (list $security .values.podSecurityContext) }}
 volumes:
+  {{- if ne .component "leave" }}
   - { name: config, configMap: { name: {{ if $isLongLived }}{{ include "ha.revision" (list .root .component) }}{{ else }}{{ include "ha.configMap" .root }}{{ end }}, defaultMode: 0440 } }
   - { name: supervisors, configMap: { name: {{ include "ha.name" .root }}-supervisors } }
+  {{- end }}
   - { name: tmp, emptyDir: {} }
   {{- if not (include "ha.isPersistent" .values) }}
   - { name: data, emptyDir: {} }
@@ -175,8 +177,10 @@ securityContext: {{ include "ha.override" (list $defaults .values.containerSecur
 {{- define "ha.container" -}}
 {{ include "ha.containerSecurity" . }}
 volumeMounts:
+  {{- if ne .component "leave" }}
   - { name: config, mountPath: /config }
   - { name: supervisors, mountPath: /supervisors }
+  {{- end }}
   - { name: tmp, mountPath: /tmp }
   {{- if (.values.persistence).existingClaim }}
   - { name: data, mountPath: /data, subPathExpr: $(POD) }

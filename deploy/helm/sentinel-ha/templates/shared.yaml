@@ -42,11 +42,18 @@ spec:
 {{- end }}
 {{- /* "kubectl apply" would run the hook at once. */}}
 {{- if dig "leaveHook" (include "ha.seesCluster" .) $external }}
-{{- $command := list "bash" "/config/leave.sh" "sentinel" "remove" (include "ha.master" .) "--if-exists" "--force" "--node" $first "--yes" }}
+{{- /*
+Helm deletes nothing if the pod of a pre-delete hook cannot start. So the hook runs afterwards, when a
+quota has room too, unless its Secrets or its account may be deleted with the release.
+*/}}
+{{- $hasOwnAccount := and .Values.serviceAccount (dig "create" true (.Values.serviceAccount | default dict)) }}
+{{- $hasOwnCertificate := and (include "ha.tlsSecret" .) ((.Values.tls).certManager).issuerRef }}
+{{- $needsRelease := or (contains "/charts/" .Template.BasePath) .Values.extraDeploy $hasOwnAccount $hasOwnCertificate }}
+{{- $command := list "bash" "-c" (.Files.Get "scripts/leave.sh") "leave.sh" "sentinel" "remove" (include "ha.master" .) "--if-exists" "--force" "--node" $first "--yes" }}
 ---
 apiVersion: batch/v1
 kind: Job
-{{ include "ha.metadata" (dict "root" . "suffix" "leave" "component" "leave" "annotations" (dict "helm.sh/hook" "pre-delete" "helm.sh/hook-delete-policy" "before-hook-creation,hook-succeeded,hook-failed")) }}
+{{ include "ha.metadata" (dict "root" . "suffix" "leave" "component" "leave" "annotations" (dict "helm.sh/hook" (ternary "post-delete" "pre-delete" (empty $needsRelease)) "helm.sh/hook-delete-policy" "before-hook-creation,hook-succeeded,hook-failed")) }}
 spec:
   backoffLimit: 2
   activeDeadlineSeconds: 240

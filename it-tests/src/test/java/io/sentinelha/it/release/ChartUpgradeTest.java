@@ -126,6 +126,15 @@ final class ChartUpgradeTest {
 
     assertThat(manifest.get("Pod", "cache-test").toString()).contains("\"helm.sh/hook\":\"test\"");
     assertThat(manifest.get("Job", "cache-leave").toString())
-        .contains("\"helm.sh/hook\":\"pre-delete\"", "\"remove\",\"shop.cache\"");
+        .contains("\"helm.sh/hook\":\"post-delete\"", "\"remove\",\"shop.cache\"")
+        .doesNotContain("configMap", "/config", "serviceAccountName");
+  }
+
+  @Test
+  void aHookThatNeedsTheReleasesAccountRunsBeforeTheDeletion() throws IOException {
+    Manifest manifest =
+        cluster.render("serviceAccount: {create: true}\nsentinel: {" + Chart.EXTERNAL + "}");
+
+    assertThat(manifest.get("Job", "cache-leave").toString()).contains("pre-delete");
   }
 }
