@@ -94,7 +94,15 @@ lose_volume() {
     kube exec cache-sentinel-0 -- sentinel resume mymaster &&
     kube cordon "${others[@]}" &&
     kube scale statefulset/cache-redis --replicas 3 && sleep 5 &&
-    kube uncordon "${others[@]}"
+    kube uncordon "${others[@]}" || return
+  [ "$level" != stock-lossless ] || eventually follows_advice "$pod"
+}
+
+# Lossless replicas that were stopped under writes may need an operator's choice.
+follows_advice() {
+  local advice='do not show which.* exec ([a-z0-9-]+) -- '
+  kube wait pod "$1" --for condition=Ready --timeout 5s ||
+    { [[ $(kube logs "$1" --tail 5) =~ $advice ]] && kube exec "${BASH_REMATCH[1]}" -- bash /config/take-over.sh; }
 }
 
 claim_of() { kube get pvc "data-$1" --output 'jsonpath={.metadata.uid}'; }

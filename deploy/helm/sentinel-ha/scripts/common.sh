@@ -25,14 +25,14 @@ question() {
 }
 
 # ask SUBCOMMAND [ARGUMENT...]: puts a question about this pod to each supervisor, and sets $replies.
-# Fails unless a majority agrees, and then sets $answer, $epoch, $master, $detail, $group_mode and a $witness.
+# Fails unless a majority agrees, and then sets $answer, $epoch, $master, $detail, $group_mode, $group_id and a $witness.
 ask() {
-  local -A votes=()
-  replies='' answer='' group_mode=''
+  local -A votes=() ids=()
+  replies='' answer='' group_mode='' group_id=''
   for supervisor in "${supervisors[@]}"; do
     if question "$supervisor" "$@"; then
-      read -rd '' kind number host port extra their_mode _ <<<"$reply"
-      if [[ $extra == *@* ]]; then their_mode=$extra extra=''; fi
+      read -rd '' kind number host port extra their_mode their_id _ <<<"$reply"
+      if [[ $extra == *@* ]]; then their_id=$their_mode their_mode=$extra extra=''; fi
       # A standby's head is the master, and is told the address of its link instead.
       if [ "$extra" = link ]; then extra="link $host $port" host=$OWN_NAME; fi
       # A start without a role is safe in any epoch, and names no master.
@@ -43,7 +43,8 @@ ask() {
       fi
       if [[ $their_mode ]] && ((${their_mode#*@} >= ${group_mode#*@} + 0)); then group_mode=$their_mode; fi
       vote="$kind $number $(identity "$host") $extra" && votes[$vote]+=x && count=${#votes[$vote]}
-      if ((2 * count > ${#supervisors[@]})); then answer=$kind epoch=$number master=$host detail=$extra witness=$supervisor; fi
+      ids[$vote]=${their_id:-${ids[$vote]}}
+      if ((2 * count > ${#supervisors[@]})); then answer=$kind epoch=$number master=$host detail=$extra group_id=${ids[$vote]} witness=$supervisor; fi
     fi
     replies+="${supervisor%%.*}: ${reply//$'\n'/ }"$'\n'
   done

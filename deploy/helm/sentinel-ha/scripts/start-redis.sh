@@ -5,7 +5,10 @@ trap exit TERM # A first process, as in the pods of earlier charts, would ignore
 . "${0%/*}/volume.sh"
 read_files
 read_note
-((has_data)) || { empty=empty && note_start '' ''; }
+if ((!has_data)); then
+  empty=empty && note_start '' ''
+  printf -v proposed_id %04x $RANDOM $RANDOM $RANDOM $RANDOM
+fi
 
 # After an installation, DNS caches can still have the address of the master's deleted Service. A
 # replica would wait a whole repl-timeout for that connection.
@@ -34,14 +37,15 @@ elif [[ $has_data == 1 && $last_master && ! $noted_role ]]; then
   # The record is about to get an epoch that the data do not have yet.
   if [ "$(identity "$last_master")" = "$(identity "$OWN_NAME")" ]; then note_start "$last_epoch" master; else note_start "$last_epoch" replica; fi
 fi
+if [[ $empty ]]; then save_group_id; fi
 save_record
-save_note
+noted_stop='' && save_note
 # Without a master, the record is left to the readiness probe, which needs the file.
 : >>"$record"
 
 # With appendonly, the server would ignore a snapshot and start empty. It converts one of this name.
 if [[ $persistence == aof && $files == "$snapshot" ]]; then
-  cat "$snapshot" >"$data/snapshot.new" && sync "$data/snapshot.new" && mv "$data/snapshot.new" "$aof_file" || exit
+  cat "$snapshot" >"$directory/snapshot.new" && sync "$directory/snapshot.new" && mv "$directory/snapshot.new" "$aof_file" || exit
 fi
 [ "$answer" = replica ] || master=
 read -r start link_host link_port <<<"$detail"

@@ -157,6 +157,10 @@ final class ChartScriptsTest {
     ChartPod second = readyMaster();
     assertThat(second).isNotSameAs(first);
     assertThat(first.log()).contains("127.0.0.1:0");
+    assertThat(first.data().resolve("group-id"))
+        .hasSameTextualContentAs(second.data().resolve("group-id"))
+        .content()
+        .matches("1,\\w{16}\n");
     assertThat(first.data().resolve("last-master")).content().contains(second.name);
     assertThat(asOrders(first, "get", "orders:count")).isEqualTo("1");
 
@@ -166,7 +170,35 @@ final class ChartScriptsTest {
         pod.start();
       }
       assertThat(asOrders(readyMaster(), "incr", "orders:count")).isEqualTo("2");
+      restartWithoutTheMastersPod();
     }
+  }
+
+  /** Follows the advice in the log. */
+  private void restartWithoutTheMastersPod() throws IOException {
+    ChartPod gone = readyMaster();
+    List<ChartPod> others = servers.stream().filter(pod -> pod != gone).toList();
+    others.forEach(ChartPod::close);
+    gone.close();
+    for (ChartPod pod : others) {
+      pod.start();
+    }
+    ChartPod chosen = others.get(0);
+    await(
+        "the log has advice",
+        () -> assertThat(chosen.log()).contains("take-over.sh", "'sentinel failover mymaster'"));
+    chosen.script("take-over.sh");
+    for (ChartPod pod : others) {
+      await("the server runs", () -> assertThat(pod.call("ping")).isEqualTo("PONG"));
+    }
+    ChartPod supervisor = supervisors.get(0);
+    await(
+        "the supervisor reaches the servers",
+        () -> assertThat(supervisor.call("sentinel replicas mymaster")).contains("flags\nslave\n"));
+    System.out.println(
+        supervisor.run("sentinel", "failover", "mymaster", "-h", supervisor.address));
+    servers.remove(gone);
+    assertThat(asOrders(readyMaster(), "incr", "orders:count")).isEqualTo("3");
   }
 
   /** One story, because each step needs a group that has been through the earlier ones. */
@@ -234,6 +266,15 @@ final class ChartScriptsTest {
         "the pods wait for the last volume",
         () -> assertThat(first.log()).contains("waits for " + second.name + ","));
     third.script("take-over.sh");
+
+    Path groupId = second.data().resolve("group-id");
+    assertThat(groupId).hasContent("1,0");
+    Files.writeString(groupId, "1,abc\n");
+    second.start();
+    await(
+        "another group's volume is kept",
+        () -> assertThat(second.log()).contains("of another installation"));
+    second.loseVolume();
     second.start();
     assertThat(readyMaster()).isSameAs(third);
     assertThat(asOrders(third, "get", "orders:count")).isEqualTo("2");
@@ -426,9 +467,9 @@ final class ChartScriptsTest {
 
     assertThat(directory.resolve("questions"))
         .content()
-        .contains("last 7 cache-redis-2", ",data=1,");
+        .contains("last 7 cache-redis-2", ",data=1,", ",group=0\n");
     assertThat(record).hasContent("7 cache-redis-2.shop.svc");
-    assertThat(directory.resolve("last-position")).hasContent("1,primary@0,7,replica,,,,");
+    assertThat(directory.resolve("last-position")).hasContent("1,primary@0,7,replica,,,,,,");
   }
 
   @Test
@@ -459,12 +500,16 @@ final class ChartScriptsTest {
     "'', appendonlydir.bak/appendonly.aof.1.incr.aof, 200, false",
     "appendonly no, temp-7.rdb, 200, false",
     "appendonly no\\ndbfilename cache.db, cache.db, 200, true",
+    "dir /data/a\\ndir 'b c', a/b c/appendonlydir/appendonly.aof.1.incr.aof, 50, true",
+    "appendfilename new.aof, appendonlydir/appendonly.aof.1.incr.aof, 50, false",
+    "include more*.conf\\ndir /data/a, a/included.rdb, 200, true",
     "appenddirname 'log', log/appendonly.aof.1.incr.aof, 50, true"
   })
   void aVolumeHasDataOnlyIfTheServerWouldLoadSome(
       String lines, String name, int size, boolean hasData) throws IOException {
     Files.createDirectories(directory.resolve(name).getParent());
     Files.write(directory.resolve(name), new byte[size]);
+    Files.writeString(directory.resolve("more 1.conf"), "dbfilename included.rdb");
 
     assertThat(questionsAtStart(lines))
         .containsPattern(hasData ? "\\d volume .*,data=1," : " empty volume .*,data=0,");
@@ -485,5 +530,31 @@ final class ChartScriptsTest {
     stub("valkey-server", "");
     runWithStub("commonConfiguration: \"" + lines + "\"", "", "start-redis.sh");
     return Files.readString(directory.resolve("questions"));
+  }
+
+  @Test
+  void aNoteIsExactOnlyUntilTheFilesChange() throws IOException {
+    stub(
+        "valkey-cli",
+        """
+        case "$*" in
+          *info) printf '%s\\n' run_id:a role:master connected_slaves:1 loading:0 master_replid:b ;;
+          *) echo "$@" >question; echo master 0 cache-redis-0 6379 ;;
+        esac
+        """);
+    stub("valkey-server", "");
+    Files.createFile(directory.resolve("last-master"));
+    Files.writeString(directory.resolve("appendonly.aof"), "data");
+    stub(
+        "story",
+        """
+        bash ./hand-over.sh; bash ./start-redis.sh; mv question unchanged
+        bash ./ready.sh; echo more >>appendonly.aof; bash ./start-redis.sh
+        """);
+
+    runWithStub("", "story");
+
+    assertThat(directory.resolve("unchanged")).content().contains("exact=1", "stopped=1");
+    assertThat(directory.resolve("question")).content().doesNotContain("exact=1", "stopped=1");
   }
 }

@@ -155,6 +155,10 @@ final class NodeCommands {
     return rollCall.step();
   }
 
+  private synchronized Optional<String> groupIdOf(String name) {
+    return volumeReports.getOrDefault(name, VolumeReports.NONE).groupId();
+  }
+
   private synchronized void forgetRemovedGroups() {
     volumeReports.keySet().retainAll(overview.view().primaries().keySet());
   }
@@ -256,7 +260,7 @@ final class NodeCommands {
         .thenApply(group -> group.map(known -> new NodeLifecycle(known, request.node)));
   }
 
-  private static void write(
+  private void write(
       ReplyBuffer reply, NodeAnswer answer, PrimaryView master, NodeRequest request) {
     switch (answer.kind()) {
       case TRY_AGAIN -> reply.error("TRYAGAIN " + answer.reason());
@@ -265,6 +269,7 @@ final class NodeCommands {
         List<String> values = values(answer.kind(), master);
         if (request.volume.isPresent()) {
           values.add(master.standby().record().chosen().toString());
+          groupIdOf(master.name()).ifPresent(values::add);
         }
         reply.array(values.size());
         values.forEach(reply::bulk);

@@ -23,6 +23,10 @@ record PodName(String set, int ordinal, String domain, int port) {
     return new PodName(set, other, domain, port);
   }
 
+  String namespace() {
+    return domain.split("\\.", -1)[1];
+  }
+
   Endpoint address() {
     return new Endpoint(this + domain, port);
   }

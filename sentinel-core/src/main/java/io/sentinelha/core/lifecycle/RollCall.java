@@ -1,7 +1,5 @@
 package io.sentinelha.core.lifecycle;
 
-import static java.util.stream.Collectors.joining;
-
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.RestoredGroup;
 import io.sentinelha.core.engine.Role;
@@ -31,11 +29,10 @@ import java.util.Optional;
  */
 public final class RollCall {
 
-  /** How long replicas wait for a master that does not report, before a failover may begin. */
+  /**
+   * How long guarded replicas wait for their master. That level may lose a late master's writes.
+   */
   private static final long MASTER_FIRST_MILLIS = 30_000;
-
-  private static final String WAY_OUT =
-      "run 'bash /config/take-over.sh' in the pod whose data the group should keep";
 
   /** What the supervisor does about the pod's question. */
   public sealed interface Step {}
@@ -55,6 +52,10 @@ public final class RollCall {
   private final VolumeReport asker;
   private final List<PodName> pods;
   private final VolumeReports all;
+  private final GroupIdentity identity;
+  private final Optional<String> groupId;
+
+  /** Here, the volumes of other installations count as empty. */
   private final List<VolumeReport> reports;
 
   public RollCall(Confirmations group, VolumeReports earlier, VolumeReport asker) {
@@ -63,7 +64,16 @@ public final class RollCall {
     this.asker = asker;
     this.pods = asker.allPods();
     this.all = earlier.with(asker, group.now());
-    this.reports = all.of(pods);
+    List<VolumeReport> received = all.of(pods);
+    boolean isRunning = isAnyRunning() || !received.stream().allMatch(VolumeReport::isWaiting);
+    Optional<VolumeReport> choice = isRunning ? Optional.empty() : chosenAmong(received);
+    Optional<VolumeReport> master = received.stream().filter(this::isMaster).findAny();
+    this.identity = new GroupIdentity(received, choice.or(() -> master), isRunning);
+    this.groupId = identity.update(earlier.groupId());
+    this.reports =
+        received.stream()
+            .map(r -> identity.isForeign(r, groupId) ? r.withoutContents() : r)
+            .toList();
   }
 
   /** The reports to keep. Those of a working group would be outdated by its next outage. */
@@ -72,16 +82,31 @@ public final class RollCall {
         asker.server() == Server.BUNDLED
             ? known.rememberedView().isPresent()
             : knowsGroup() && isAnyRunning();
-    return isSettled ? VolumeReports.NONE : all;
+    return new VolumeReports(isSettled ? List.of() : all.entries(), groupId);
   }
 
   public Step step() {
+    if (identity.isForeign(asker, groupId)
+        && pods.stream().anyMatch(pod -> nodeOf(pod).isPresent())) {
+      return advice().foreign();
+    }
     // The pod is being scaled away, or another release has this master's name.
     if (!pods.contains(asker.pod()) || pods.stream().allMatch(pod -> nodeOf(pod).isEmpty())) {
       return Proceed.AS_USUAL;
     }
     if (asker.server() == Server.BUNDLED) {
       return ofBundledServers();
+    }
+    if (identity.isDisputed()) {
+      return advice().disputed();
+    }
+    if (groupId.isEmpty()
+        && isMasterRunning()
+        && nodeOf(asker.pod()).isEmpty()
+        && GroupIdentity.expectsReportOfMaster(asker)) {
+      return new Wait(
+          "the readiness probe of the master %s has not yet reported its group"
+              .formatted(known.address()));
     }
     if (asker.state() == State.LEADING && (isMaster(asker) || !hasWorkingMaster())) {
       // A master that was replaced can still have a replica.
@@ -91,14 +116,8 @@ public final class RollCall {
       boolean hasNews = !knowsGroup() || isLater(asker) || hasLaterMode(asker);
       return hasNews ? restore(asker, recordedMode()) : Proceed.AS_USUAL;
     }
-    if (asker.isChosen() && !mayBeChosen(asker) && !hasWorkingMaster()) {
-      String full =
-          reports.stream()
-              .filter(VolumeReport::hasData)
-              .map(r -> r.pod().toString())
-              .collect(joining(" and "));
-      return new Wait(
-          "this pod's volume is empty, so it would erase %s. Instead, %s".formatted(full, WAY_OUT));
+    if (asker.isChosen() && !mayBeChosen(asker, reports) && !hasWorkingMaster()) {
+      return advice().emptyChoice();
     }
     if (!knowsGroup()) {
       return ofUnknownGroup();
@@ -149,21 +168,25 @@ public final class RollCall {
       return restoreMode(masterReport().orElse(reports.get(0)));
     }
     if (lastMasters.isEmpty() && !latestRecords().isEmpty()) {
-      return new Wait(
-          "the last master, %s, is not among the pods. Raise replica.replicaCount, or %s"
-              .formatted(latestRecords().get(0).master().address().host(), WAY_OUT));
+      return advice().scaledAway(latestRecords().get(0).master().address().host());
     }
     return ranking
         .best()
         .filter(ranking::isCertain)
         .map(this::restoreMode)
-        .orElseGet(() -> cannotRank(ranking));
+        .orElseGet(advice()::unranked);
   }
 
   /** Append-only files have no offsets, so a failover could not compare replicas that start now. */
   private Step ofStoppedGroup() {
     Optional<VolumeReport> first = chosen().or(this::masterReport);
     if (first.isEmpty()) {
+      if (asker.server() == Server.LOSSLESS) {
+        String master = known.address().host();
+        return pods.stream().anyMatch(pod -> pod.isAt(known.address()))
+            ? advice().missing(List.of(master))
+            : advice().scaledAway(master);
+      }
       long waited = group.now() - all.firstAt(asker.pod(), group.now());
       return waited < MASTER_FIRST_MILLIS ? awaitMaster() : Proceed.AS_USUAL;
     }
@@ -177,6 +200,9 @@ public final class RollCall {
       VolumeRanking ranking = ranking();
       if (!ranking.volumes().isEmpty()) {
         first = ranking.best().filter(r -> r.server() == Server.GUARDED || ranking.isCertain(r));
+        if (first.isEmpty() && asker.server() == Server.LOSSLESS) {
+          return advice().unranked();
+        }
       }
     }
     return first.map(this::startFirst).orElse(Proceed.AS_USUAL);
@@ -262,33 +288,16 @@ public final class RollCall {
   }
 
   private Step awaitMissing() {
-    String missing =
-        pods.stream()
-            .filter(pod -> reports.stream().noneMatch(r -> r.pod().equals(pod)))
-            .map(PodName::toString)
-            .collect(joining(" and "));
-    return new Wait(
-        "the group waits for %s, whose volume may have the latest data. To go on without it, %s"
-            .formatted(missing, WAY_OUT));
+    return advice()
+        .missing(
+            pods.stream()
+                .filter(pod -> reports.stream().noneMatch(r -> r.pod().equals(pod)))
+                .map(PodName::toString)
+                .toList());
   }
 
-  private static Step cannotRank(VolumeRanking ranking) {
-    long newest = ranking.volumes().stream().mapToLong(VolumeReport::writtenAt).max().orElse(0);
-    String volumes =
-        ranking.volumes().stream()
-            .map(
-                r ->
-                    "%s: epoch %s, written %s"
-                        .formatted(
-                            r.pod(),
-                            r.lastEpoch(),
-                            r.writtenAt() == newest
-                                ? "last"
-                                : (newest - r.writtenAt()) + " ms earlier"))
-            .collect(joining("; "));
-    return new Wait(
-        "the volumes do not show which has the latest data (%s). None is erased until you %s"
-            .formatted(volumes, WAY_OUT));
+  private WaitAdvice advice() {
+    return new WaitAdvice(known.name(), asker, ranking());
   }
 
   private VolumeRanking ranking() {
@@ -308,7 +317,14 @@ public final class RollCall {
   }
 
   private boolean knowsGroup() {
-    return hasWorkingMaster() || (knowsAllPods() && reports.stream().noneMatch(this::isLater));
+    return hasWorkingMaster() || (knowsMembers() && reports.stream().noneMatch(this::isLater));
+  }
+
+  /** A registration has no replicas. A pod that never joined, or was removed, is no member. */
+  private boolean knowsMembers() {
+    return knowsAllPods()
+        || (!known.replicas().isEmpty()
+            && reports.stream().allMatch(r -> !r.hasData() || nodeOf(r.pod()).isPresent()));
   }
 
   private boolean knowsAllPods() {
@@ -363,10 +379,14 @@ public final class RollCall {
   }
 
   private Optional<VolumeReport> chosen() {
-    return reports.stream().filter(VolumeReport::isChosen).filter(this::mayBeChosen).findFirst();
+    return chosenAmong(reports);
   }
 
-  private boolean mayBeChosen(VolumeReport report) {
+  private static Optional<VolumeReport> chosenAmong(List<VolumeReport> reports) {
+    return reports.stream().filter(r -> r.isChosen() && mayBeChosen(r, reports)).findFirst();
+  }
+
+  private static boolean mayBeChosen(VolumeReport report, List<VolumeReport> reports) {
     return report.hasData() || reports.stream().noneMatch(VolumeReport::hasData);
   }
 

@@ -8,7 +8,8 @@ import java.util.Optional;
 
 /**
  * Finds the volume with a group's latest data. The pods' notes give the order. A note can be one
- * probe behind its data, so the times of the files must not contradict that order.
+ * probe behind its data. A lossless group needs proof that this hides no write. A guarded group may
+ * lose its last writes, so there it is enough that the files' times do not contradict the order.
  *
  * @param volumes those that have data
  * @param latest the records of the highest epoch
@@ -47,23 +48,31 @@ record VolumeRanking(List<VolumeReport> volumes, List<MasterRecord> latest) {
       return !theirs.leads();
     }
     // Replicas of one master, which has restarted, or whose chart noted no positions.
-    return own.epoch() >= 0 && activeAt(one) >= activeAt(other);
+    return one.server() == Server.GUARDED && own.epoch() >= 0 && activeAt(one) >= activeAt(other);
   }
 
   private boolean mayBeAhead(VolumeReport other, VolumeReport best) {
     Note own = noteOf(best);
     Note theirs = noteOf(other);
-    if (own.hasIdOf(theirs) && other.writtenAt() < theirs.at()) {
-      return false; // Its note is exact.
+    if (theirs.isExact() && (own.hasIdOf(theirs) || best.server() == Server.LOSSLESS)) {
+      return false;
     }
     if (best.note().isEmpty() && own.leads() && other.last().filter(best::isNamedBy).isPresent()) {
       return false; // Nothing shows how long an idle master ran, and a full sync writes files too.
     }
-    // Of two replicas that stopped together, either may have confirmed the last write.
-    if (best.server() == Server.LOSSLESS && !own.leads()) {
-      return other.writtenAt() > own.at() - TOLERANCE_MILLIS;
+    if (best.server() == Server.LOSSLESS) {
+      // Of two replicas, either may have confirmed the last write.
+      return !own.leads() || mayHaveReplacedMaster(other);
     }
     return other.writtenAt() > activeAt(best) + TOLERANCE_MILLIS;
+  }
+
+  /**
+   * A master confirms writes only with a replica, so two notes would have to miss its promotion.
+   */
+  private boolean mayHaveReplacedMaster(VolumeReport volume) {
+    long accountedFor = volumes.stream().filter(r -> noteOf(r).showsLastRole()).count();
+    return !noteOf(volume).showsLastRole() && volume.pods() - accountedFor >= 2;
   }
 
   private static long activeAt(VolumeReport volume) {

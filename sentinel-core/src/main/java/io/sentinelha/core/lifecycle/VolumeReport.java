@@ -16,6 +16,7 @@ import java.util.stream.IntStream;
  * @param needed how many of them must report
  * @param writtenAt when the append-only file last changed, by the pod's clock; 0 without one
  * @param mode empty on a volume of chart 1.3.0 or earlier, like {@code note}
+ * @param groupId see {@link GroupIdentity}; empty if the pod has not learned it yet
  * @param isChosen whether an operator has chosen this pod's data
  */
 public record VolumeReport(
@@ -29,6 +30,7 @@ public record VolumeReport(
     Optional<MasterRecord> last,
     Optional<GroupRole> mode,
     Optional<Note> note,
+    String groupId,
     boolean isChosen) {
 
   private static final int MAX_PODS = 1_000;
@@ -58,15 +60,29 @@ public record VolumeReport(
    * @param epoch the last one in which the server had the group's data
    * @param id the replication ID; empty if unknown
    * @param at when the position last changed, by the pod's clock
+   * @param isExact whether the files are unchanged since the note
+   * @param isFromStop whether the stop hook made the note, so that no other role can have followed
    */
-  record Note(long epoch, NotedRole role, String id, String previousId, long offset, long at) {
+  record Note(
+      long epoch,
+      NotedRole role,
+      String id,
+      String previousId,
+      long offset,
+      long at,
+      boolean isExact,
+      boolean isFromStop) {
 
     static Note withoutPosition(long epoch, NotedRole role) {
-      return new Note(epoch, role, "", "", 0, 0);
+      return new Note(epoch, role, "", "", 0, 0, false, false);
     }
 
     boolean leads() {
       return role != NotedRole.REPLICA;
+    }
+
+    boolean showsLastRole() {
+      return isExact || isFromStop;
     }
 
     boolean hasIdOf(Note other) {
@@ -107,6 +123,7 @@ public record VolumeReport(
           last,
           RoleRecord.parse("0,%1$s,%1$s".formatted(text("mode"))).map(RoleRecord::chosen),
           text("role").isEmpty() ? Optional.empty() : Optional.of(note()),
+          matching("group", "[0-9a-f]{0,40}"),
           number("chosen") > 0);
     }
 
@@ -117,7 +134,9 @@ public record VolumeReport(
           matching("id", "[0-9a-f]{0,40}"),
           matching("previous", "[0-9a-f]{0,40}"),
           number("offset"),
-          number("noted"));
+          number("noted"),
+          number("exact") > 0,
+          number("stopped") > 0);
     }
 
     String text(String key) {
@@ -142,6 +161,23 @@ public record VolumeReport(
 
   List<PodName> allPods() {
     return IntStream.range(0, pods).mapToObj(pod::sibling).toList();
+  }
+
+  /** The same pod with an empty volume. */
+  VolumeReport withoutContents() {
+    return new VolumeReport(
+        pod,
+        pods,
+        needed,
+        server,
+        state,
+        false,
+        0,
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        "",
+        false);
   }
 
   boolean isWaiting() {

@@ -246,4 +246,98 @@ final class RollCallTest {
 
     assertMaster(2, 6);
   }
+
+  private static Volume empty(String fields) {
+    return new Volume(Optional.empty(), "data=0," + fields);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 0, 0", "0, 0, aa", "5, 2, aa"})
+  void aGroupThatBeganWithFewerPodsErasesNoOlderVolume(long epoch, int master, String id) {
+    assertThat(ask(0, empty("pods=1,group=bb"))).isEqualTo(RollCall.Proceed.AT_ONCE);
+    Volume running = volume(0, 0, MASTER + ",epoch=0,id=c,state=running,group=bb");
+    Volume old = volume(epoch, master, REPLICA + ",group=" + id);
+
+    assertWaits(
+        askAll(running, old, old),
+        "'kubectl -n shop delete pvc/data-cache-redis-2 pod/cache-redis-2'");
+    ask(0, running);
+    assertMaster(0, 0);
+    assertWaits(ask(1, old), "another installation");
+    assertThat(ask(1, empty("group=cc"))).isEqualTo(RollCall.Proceed.AS_USUAL);
+
+    ask(0, empty("group=dd"));
+    assertThat(ask(2, old)).as("without the newer volume").isEqualTo(RollCall.Proceed.AT_ONCE);
+  }
+
+  @Test
+  void theOperatorChoosesBetweenStoppedInstallations() {
+    Volume recent = volume(0, 0, MASTER + ",epoch=0,id=c,group=bb");
+    String old = REPLICA + ",epoch=0,group=aa";
+
+    assertWaits(askAll(recent, volume(0, 0, old), volume(0, 0, old)), "different installations");
+    ask(1, volume(0, 0, old + ",chosen=1"));
+
+    assertMaster(1, 1);
+    assertThat(ask(1, volume(0, 0, old + ",chosen=1"))).isEqualTo(RollCall.Proceed.AT_ONCE);
+    assertWaits(ask(0, recent), "another installation");
+  }
+
+  @Test
+  void anEmptyMasterDoesNotRenameItsGroup() {
+    Volume replica = volume(5, 0, REPLICA + ",group=aa");
+    askAll(empty("group=bb"), replica, replica);
+
+    assertMaster(1, 6);
+    assertWaits(ask(2, replica), "starts first");
+  }
+
+  @Test
+  void aRestartDoesNotWaitForAPodThatNeverJoined() {
+    askAll(volume(5, 0, MASTER), volume(5, 0, REPLICA), volume(5, 0, REPLICA));
+
+    assertThat(ask(0, volume(5, 0, MASTER + ",pods=4"))).isEqualTo(RollCall.Proceed.AS_USUAL);
+  }
+
+  @Test
+  void theAdviceForAMissingPodNamesTheBestOfTheOthers() {
+    ask(2, volume(5, 0, REPLICA));
+
+    assertWaits(
+        ask(1, volume(5, 0, STALE)),
+        "'kubectl -n shop exec cache-redis-2 -- bash /config/take-over.sh'");
+  }
+
+  @Test
+  void noTimerStartsLosslessReplicasWithoutTheirMaster() {
+    askAll(volume(5, 0, MASTER), volume(5, 0, REPLICA), volume(5, 0, REPLICA));
+    Volume replica = volume(5, 0, REPLICA + ",server=lossless");
+    for (int i = 0; i < 6; i++) {
+      ask(1, replica);
+      engine.advance(11_000);
+    }
+
+    assertWaits(ask(1, replica), "take-over.sh");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "replica, exact=1, 99000, true",
+    "replica, exact=0, 3000, false",
+    "replica, stopped=1, 3000, false",
+    "master, stopped=1, 99000, true",
+    "master, exact=0, 3000, false"
+  })
+  void losslessVolumesAreRankedWhateverTheClocksSay(
+      String role, String evidence, long time, boolean isRanked) {
+    int master = role.equals("master") ? 2 : 0;
+    RollCall.Step step =
+        askAll(
+            EMPTY,
+            volume(5, master, STALE + ",server=lossless,written=" + time + "," + evidence),
+            volume(5, master, REPLICA + ",server=lossless,exact=1,role=" + role));
+
+    assertThat(step).isInstanceOf(isRanked ? RollCall.Restore.class : RollCall.Wait.class);
+    assertThat(engine.master().address()).isEqualTo(pod(isRanked ? 2 : 0));
+  }
 }
