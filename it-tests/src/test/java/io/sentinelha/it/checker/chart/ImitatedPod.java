@@ -44,6 +44,7 @@ final class ImitatedPod {
   private final Map<String, String> files;
   private final List<String> prefix;
   private final Map<String, String> variables = new HashMap<>();
+  private int earlierLogLength;
   private volatile Optional<Process> process = Optional.empty();
 
   /** What all pods of a run have in common. */
@@ -105,6 +106,7 @@ final class ImitatedPod {
 
   void start() throws IOException {
     empty("tmp");
+    earlierLogLength = read("log").length();
     for (Map.Entry<String, String> file : files.entrySet()) {
       Files.writeString(
           directory.resolve("config").resolve(file.getKey()),
@@ -138,7 +140,27 @@ final class ImitatedPod {
     return process.isPresent();
   }
 
+  /** What the start script has logged, if it still waits for the supervisors. */
+  Optional<String> waitingLog() throws IOException {
+    return read("tmp/start").isEmpty()
+        ? Optional.empty()
+        : Optional.of(read("log").substring(earlierLogLength));
+  }
+
+  boolean listens() {
+    try {
+      call("PING");
+      return true;
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
   boolean passesProbe() throws IOException, InterruptedException {
+    // Without a server, the probe only fails, except that it asks for a waiting bundled one.
+    if (!listens() && (containers.size() == 1 || waitingLog().isEmpty())) {
+      return false;
+    }
     return succeeds(spawn(words(lastContainer().at("/readinessProbe/exec/command")), "probes"));
   }
 

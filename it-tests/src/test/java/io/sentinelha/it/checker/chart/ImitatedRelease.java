@@ -37,6 +37,7 @@ final class ImitatedRelease implements AutoCloseable {
   private final PodNetwork network;
   private final ImitatedPod.Cluster cluster;
   private final Thread shutdownHook = new Thread(this::remove);
+  private boolean leavesFirst;
   private volatile Optional<ChildProcess> source = Optional.empty();
 
   ImitatedRelease(LifeSchedule schedule, Path launcher, Path directory) throws IOException {
@@ -49,6 +50,7 @@ final class ImitatedRelease implements AutoCloseable {
   /** Renders the chart that belongs to the launcher, and starts what exists before the release. */
   void prepare() throws IOException {
     RenderedRelease group = render("shop", groupValues());
+    leavesFirst = group.hasHook("pre-delete");
     RenderedRelease owner =
         schedule.isShared() ? render("platform", "replica.enabled=false") : group;
     for (int i = 0; i < schedule.supervisors(); i++) {
@@ -89,7 +91,7 @@ final class ImitatedRelease implements AutoCloseable {
         switch (schedule.kind()) {
           case GUARDED -> "writeSafety=guarded";
           case STOCK_LOSSLESS -> "writeSafety=lossless,server=stock";
-          case BUNDLED_LOSSLESS -> "writeSafety=lossless";
+          case BUNDLED_LOSSLESS -> "writeSafety=lossless,commonConfiguration=replica-warm-up no";
           case STANDBY ->
               "standby.enabled=true,standby.auth.existingSecret=any,standby.source.server="
                   + SOURCE
@@ -129,19 +131,26 @@ final class ImitatedRelease implements AutoCloseable {
 
   void uninstall(LifeSchedule.Ending ending)
       throws IOException, InterruptedException, ExecutionException {
-    if (ending == LifeSchedule.Ending.UNINSTALL) {
+    if (ending == LifeSchedule.Ending.UNINSTALL && leavesFirst) {
       runJob("leave");
     }
     // Helm deletes the Services before the pods.
     network.publish(name -> !name.contains(".shop."));
     proxies.forEach(ImitatedPod::kill);
     if (ending != LifeSchedule.Ending.FORCED_DELETION) {
-      List<Callable<ImitatedPod>> stops = new ArrayList<>();
+      List<Callable<Boolean>> stops = new ArrayList<>();
       for (ImitatedPod pod : servers) {
         stops.add(
             () -> {
               pod.stop();
-              return pod;
+              return true;
+            });
+      }
+      if (ending == LifeSchedule.Ending.UNINSTALL && !leavesFirst) {
+        stops.add(
+            () -> {
+              runJob("leave");
+              return true;
             });
       }
       ParallelTasks.run(stops, stops.size());

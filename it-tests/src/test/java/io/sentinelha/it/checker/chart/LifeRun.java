@@ -21,7 +21,6 @@ final class LifeRun {
 
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final long PROBE_MILLIS = 1_500;
-  private static final int PROBES_WHILE_LATE = 4;
   private static final int WRITES = 20;
   private static final String KEY = "numbers";
 
@@ -74,6 +73,11 @@ final class LifeRun {
     // The first pod wins by default, so it is the one to be away.
     List<ImitatedPod> replicas = release.servers.stream().filter(pod -> pod != master).toList();
     if (round.isReplicaAway()) {
+      if (schedule.kind() == LifeSchedule.Kind.STOCK_LOSSLESS) {
+        // With writes after its last probe, the group would rightly wait for an operator.
+        await("the running pods have the writes on disk", this::areWritesStored);
+        await("the replica has noted its position", replicas.get(0)::passesProbe);
+      }
       replicas.get(0).kill();
     }
     write();
@@ -97,12 +101,50 @@ final class LifeRun {
     Optional<ImitatedPod> late = round.late().map(parts::get);
     release.install(late);
     if (late.isPresent()) {
-      for (int i = 0; i < PROBES_WHILE_LATE; i++) {
-        Thread.sleep(PROBE_MILLIS);
-        probe();
-      }
+      awaitDecisionWithout(late.get());
       late.get().start();
     }
+  }
+
+  /** Waits until the other pods are ready, or are in the same state at two probes in a row. */
+  private void awaitDecisionWithout(ImitatedPod late) throws InterruptedException {
+    Map<ImitatedPod, String> states = new HashMap<>();
+    await(
+        "the group has decided without " + late,
+        () -> {
+          if (probe()) {
+            return true;
+          }
+          boolean isAwaited = isTakenForAlive(late);
+          boolean isSettled = true;
+          for (ImitatedPod pod : started()) {
+            String state = isAwaited ? "" : stateOf(pod);
+            isSettled &= state.equals(states.put(pod, state)) && !state.isEmpty();
+          }
+          return isSettled;
+        });
+  }
+
+  /** Empty while the pod has neither an answer nor a server. */
+  private static String stateOf(ImitatedPod pod) throws IOException {
+    if (!pod.listens()) {
+      return pod.waitingLog().orElse("");
+    }
+    Map<String, String> info = RespClient.info(pod.call("INFO", "replication"));
+    return info.get("role") + " " + info.get("master_host") + " " + info.get("master_link_status");
+  }
+
+  private boolean isTakenForAlive(ImitatedPod pod) throws IOException {
+    List<RespValue> nodes = new ArrayList<>();
+    for (ImitatedPod supervisor : release.supervisors) {
+      nodes.add(supervisor.call("SENTINEL", "MASTER", ImitatedRelease.GROUP));
+      nodes.addAll(
+          RespClient.elements(supervisor.call("SENTINEL", "REPLICAS", ImitatedRelease.GROUP)));
+    }
+    return nodes.stream()
+        .map(RespClient::toMap)
+        .filter(node -> node.getOrDefault("ip", "").startsWith(pod.name))
+        .anyMatch(node -> !node.getOrDefault("flags", "").contains("s_down"));
   }
 
   private void switchTo(ImitatedPod pod) throws InterruptedException {

@@ -45,7 +45,7 @@ record LifeSchedule(long seed, Kind kind, boolean isShared, int supervisors, Lis
    * Writes, the release's end, and its next installation.
    *
    * @param master the pod that gets the master's role first
-   * @param late the pod that starts some seconds after the others
+   * @param late the pod that starts only when the group has decided without it
    */
   record Round(
       int master,

@@ -15,6 +15,9 @@ import java.util.Objects;
 /** The objects that {@code helm template} makes of the chart. */
 record RenderedRelease(String namespace, List<JsonNode> objects) {
 
+  /** Many seeds have the same values. */
+  private static final Map<String, RenderedRelease> RENDERED = new HashMap<>();
+
   /** The checker has no YAML parser, so a second chart converts the output. */
   private static final String TO_JSON =
       """
@@ -29,8 +32,19 @@ record RenderedRelease(String namespace, List<JsonNode> objects) {
   }
 
   /** The release has the name of its namespace. */
-  static RenderedRelease render(Path chart, String namespace, String values, Path directory)
-      throws IOException {
+  static synchronized RenderedRelease render(
+      Path chart, String namespace, String values, Path directory) throws IOException {
+    String key = chart + " " + namespace + " " + values;
+    RenderedRelease release = RENDERED.get(key);
+    if (release == null) {
+      release = runHelm(chart, namespace, values, directory);
+      RENDERED.put(key, release);
+    }
+    return release;
+  }
+
+  private static RenderedRelease runHelm(
+      Path chart, String namespace, String values, Path directory) throws IOException {
     Path converter = directory.resolve(namespace + "-rendered");
     Files.writeString(
         Files.createDirectories(converter.resolve("templates")).resolve("json.yaml"), TO_JSON);
@@ -56,6 +70,12 @@ record RenderedRelease(String namespace, List<JsonNode> objects) {
       }
     }
     return new RenderedRelease(namespace, objects);
+  }
+
+  boolean hasHook(String event) {
+    return objects.stream()
+        .anyMatch(
+            object -> object.at("/metadata/annotations/helm.sh~1hook").asText().equals(event));
   }
 
   /** The spec of a component's pods. */
