@@ -4,6 +4,7 @@
 change_level() { helm upgrade cache "$chart" --reuse-values --set "$1"; }
 
 convert() {
+  [ "$level" = stock-lossless ] || { echo "This scenario needs the level stock-lossless." && return 1; }
   install "$chart" && under_writes planned change_level "$safety" && under_writes failure wipe_master &&
     under_writes planned change_level writeSafety=guarded
 }
@@ -11,10 +12,10 @@ convert() {
 # provide_released VERSION: unpacks that release, and gives the nodes its image.
 provide_released() {
   local tree=$KUBE_STATE/released-$1 image=localhost/sentinel-ha:$1
-  if [ ! -d "$tree" ]; then
-    mkdir "$tree" && git archive "${released[$1]}" | tar -x -C "$tree" || return
+  if [ ! -e "$tree/loaded" ]; then
+    mkdir -p "$tree" && git archive "${released[$1]}" | tar -x -C "$tree" || return
     docker image inspect "$image" >/dev/null || DIST_IMAGE=$image "$tree/bin/dist" image || return
-    docker save --output "$tree/image.tar" "$image" && bin/kube-up load "$tree/image.tar" || return
+    docker save --output "$tree/image.tar" "$image" && bin/kube-up load "$tree/image.tar" && : >"$tree/loaded"
   fi
 }
 
