@@ -195,8 +195,7 @@ final class ChartScriptsTest {
     await(
         "the supervisor reaches the servers",
         () -> assertThat(supervisor.call("sentinel replicas mymaster")).contains("flags\nslave\n"));
-    System.out.println(
-        supervisor.run("sentinel", "failover", "mymaster", "-h", supervisor.address));
+    supervisor.run("sentinel", "failover", "mymaster", "-h", supervisor.address);
     servers.remove(gone);
     assertThat(asOrders(readyMaster(), "incr", "orders:count")).isEqualTo("3");
   }

@@ -48,7 +48,7 @@ public final class FailoverCommand extends ClientCommand {
           target.request("FAILOVER", name);
           awaitEnd(name, change);
         });
-    if (change.oldMasterRejectsSupervisors()) {
+    if (change.hasMoved() && change.oldMasterRejectsSupervisors()) {
       change.verify();
     }
     return 0;
@@ -60,7 +60,7 @@ public final class FailoverCommand extends ClientCommand {
     do {
       catchUp.pause();
     } while (!change.hasMoved() && (!catchUp.isOver() || isInProgress(name)));
-    if (!change.hasMoved()) {
+    if (!change.hasMoved() && !change.isPromotedAgain()) {
       throw new CommandFailedException(
           "the failover was aborted; run 'sentinel explain' to see why");
     }

@@ -2,6 +2,7 @@ package io.sentinelha.cli.control;
 
 import io.sentinelha.cli.client.CommandFailedException;
 import io.sentinelha.cli.client.Consent;
+import io.sentinelha.cli.client.Instance;
 import io.sentinelha.cli.client.Output;
 import io.sentinelha.cli.client.Poll;
 import io.sentinelha.cli.client.ResultPrinter;
@@ -45,6 +46,16 @@ final class ManualMasterChange {
 
   boolean hasMoved() {
     return !currentAddress().equals(before);
+  }
+
+  /** A lossless master that restarted without a role counts as down, and can be promoted itself. */
+  boolean isPromotedAgain() {
+    Instance then = new Instance(former);
+    if (!then.isDown() && !"slave".equals(former.get("role-reported"))) {
+      return false;
+    }
+    Instance now = target.request("MASTER", name).instance();
+    return now.isRunning() && now.configEpoch() > then.configEpoch();
   }
 
   void confirmPlan(String plan, boolean isConfirmed) {
