@@ -66,6 +66,7 @@ final class MasterService {
   final Map<EventLoop, SessionGroup> groups = new HashMap<>();
   volatile LongConsumer latencyNanos = nanos -> {};
   volatile CommandClassifier commands = CommandClassifier.DEFAULT;
+  volatile boolean modulesMayPublish = true;
 
   private final ProxyResources resources;
   private final Map<Incident, Long> incidents = new ConcurrentHashMap<>();

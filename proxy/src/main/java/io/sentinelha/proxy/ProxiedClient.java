@@ -143,6 +143,7 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements Sessio
     return place == Place.OUTSIDE
         && !replicaPort
         && (server == null ? upstream.isWanted() : Objects.equals(server.backend, former))
+        && !(group.service.modulesMayPublish && session.isSubscribed())
         && session.canMoveLater();
   }
 

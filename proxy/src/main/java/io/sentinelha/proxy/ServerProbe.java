@@ -38,6 +38,7 @@ final class ServerProbe implements AdminConnection.Listener {
   private static final long AWAITED_MILLIS = 10;
 
   private static final long LOGIN_RETRY_MILLIS = 1_000;
+  private static final long MODULES_MILLIS = 5_000;
 
   /** A shorter gap may be a restart of the master, which the supervisors notice themselves. */
   private static final long UNREACHABLE_MILLIS = 3_000;
@@ -61,6 +62,7 @@ final class ServerProbe implements AdminConnection.Listener {
   private boolean probing;
   private long dueAt;
   private long loginRetryAt;
+  private long modulesDueAt;
   private long reachedAt;
   private String loginRefusal = "";
 
@@ -193,6 +195,16 @@ final class ServerProbe implements AdminConnection.Listener {
         });
   }
 
+  /** A module can be loaded at any time. */
+  private void readModules() {
+    if (isMaster && resources.nowMillis() >= modulesDueAt && !service.isHeld()) {
+      modulesDueAt = resources.nowMillis() + MODULES_MILLIS;
+      call(
+          List.of("INFO", "modules"),
+          reply -> service.modulesMayPublish = ServerModules.mayPublish(reply));
+    }
+  }
+
   /** The reply is large, so it is not asked for while a switchover waits for the proxy. */
   private void readCommandFlags(Backend server) {
     if (isMaster && connection != null && !server.equals(described) && !service.isHeld()) {
@@ -250,6 +262,7 @@ final class ServerProbe implements AdminConnection.Listener {
             : info.getOrDefault("role", "");
     inquiries.onReport(server, role, resources.nowMillis());
     if (ready) {
+      readModules();
       readCommandFlags(server);
     }
     if (inquiries.needsReport()) {

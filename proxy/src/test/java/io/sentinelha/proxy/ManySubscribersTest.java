@@ -33,6 +33,7 @@ final class ManySubscribersTest {
   private final CompletableFuture<String> renewal = new CompletableFuture<>();
   private final int port = FreePorts.next();
   private volatile String instructions = "";
+  private volatile String module = "vectorset";
   private final ScriptedNode former =
       open(new ScriptedNode(ServerSocketFactory.getDefault(), this::serve));
   private final ScriptedNode target =
@@ -66,6 +67,7 @@ final class ManySubscribersTest {
     return switch (command) {
       case "SUBSCRIBE c" -> push("subscribe");
       case RENEWAL -> renewal.join();
+      case "INFO modules" -> bulk("module:name=" + module + ",ver=1\r\n");
       case "COMMAND" -> "*1\r\n*3\r\n+incr\r\n:2\r\n*1\r\n+write\r\n";
       default -> command.startsWith("INFO") ? bulk("role:master\r\n") : "+OK\r\n";
     };
@@ -106,6 +108,8 @@ final class ManySubscribersTest {
       subscribers.add(open(new RespClient(port, TIMEOUT_MILLIS)));
       subscribers.get(i).call("SUBSCRIBE", "c");
     }
+    // The next report shows that the proxy has read the modules.
+    until(() -> former.commands.stream().filter("INFO replication"::equals).count() > 1);
     return proxy;
   }
 
@@ -146,6 +150,20 @@ final class ManySubscribersTest {
     renewal.complete(push("subscribe"));
     assertAllMove(proxy);
     assertThat(RespClient.text(publisher.receive(TIMEOUT_MILLIS))).isEqualTo("OK");
+  }
+
+  @Test
+  void writersWaitForTheSubscribersIfAModuleMayPublish() throws Exception {
+    module = "redisgears_2";
+    ProxyServer proxy = start(1_000);
+    promote(false);
+    former.close();
+    until(() -> target.commands.stream().filter(RENEWAL::equals).count() == COUNT);
+
+    renewal.complete(push("subscribe"));
+
+    assertAllMove(proxy);
+    assertThat(leader.commands).noneMatch(c -> c.matches("SENTINEL PROXY PROGRESS .* 0 1"));
   }
 
   @ParameterizedTest
