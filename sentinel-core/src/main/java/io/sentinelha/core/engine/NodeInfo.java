@@ -273,9 +273,8 @@ public record NodeInfo(
     private KeyStats keyStats(boolean isBundled) {
       long expiredInLoad = count("rdb_last_load_keys_expired");
       KeyStats.Load load = KeyStats.Load.UNKNOWN;
-      // Redis leaves aof_base_size at 0 unless it loaded the file; a bundled server does not.
       if (count("rdb_last_load_keys_loaded") + expiredInLoad > 0
-          || (!isBundled && count("aof_base_size") > 0)) {
+          || (!isBundled && hasLoadedAof())) {
         load = KeyStats.Load.DATA;
       } else if (find("rdb_last_load_keys_loaded").isPresent()) {
         load = KeyStats.Load.NOTHING;
@@ -291,6 +290,16 @@ public record NodeInfo(
           isBundled || !flag("aof_enabled") ? AofState.NONE : aof());
     }
 
+    /**
+     * Redis leaves aof_base_size at 0 unless it loaded the file; a bundled server does not. Without
+     * an RDB preamble the base can be empty, but a replica writes nothing before its first sync.
+     */
+    private boolean hasLoadedAof() {
+      boolean isNewReplica =
+          text("master_link_down_since_seconds").equals("-1") && count("slave_repl_offset") <= 1;
+      return count("aof_base_size") > 0 || (isNewReplica && count("aof_current_size") > 0);
+    }
+
     private AofState aof() {
       long base = count("aof_base_size");
       // Before Redis 7, the base is the whole file. Replayed commands count as changes.
@@ -300,7 +309,7 @@ public record NodeInfo(
       long received = count("total_net_repl_input_bytes");
       OptionalLong offset = number(text("slave_read_repl_offset"));
       return new AofState(
-          base > 0 ? found : AofState.Content.NO_FILE,
+          hasLoadedAof() ? found : AofState.Content.NO_FILE,
           flag("aof_rewrite_in_progress") || flag("aof_rewrite_scheduled"),
           received > 0 && offset.isPresent()
               ? OptionalLong.of(received - offset.getAsLong())

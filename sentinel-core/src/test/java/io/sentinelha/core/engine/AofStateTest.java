@@ -30,6 +30,18 @@ final class AofStateTest {
     assertThat(state.content()).isEqualTo(content);
   }
 
+  @ParameterizedTest
+  @CsvSource({"0, 1, NO_FILE", "70, 1, WRITES", "70, 70, NO_FILE"})
+  void withoutAPreambleOnlyANewReplicaShowsWhatItLoaded(
+      int size, int offset, AofState.Content content) {
+    AofState state =
+        parse(
+            "aof_base_size:0 aof_current_size:%s slave_repl_offset:%s master_link_down_since_seconds:-1"
+                .formatted(size, offset));
+
+    assertThat(state.content()).isEqualTo(content);
+  }
+
   @Test
   void onlyAFullSyncMovesTheMark() {
     assertThat(mark(1342, 1073)).isEqualTo(mark(2392, 2123)).isNotEqualTo(mark(2662, 2123));

@@ -44,7 +44,7 @@ public final class SimulatedDataServer extends SimulatedHost {
   private boolean lacksData;
   private boolean isFlushed;
 
-  /** It restarted as a master without a snapshot's replication ID, and has had no replica since. */
+  /** It restarted without a snapshot's replication ID, and has had no replication link since. */
   private boolean lacksBacklog;
 
   private boolean wasReconfigured;
@@ -342,7 +342,7 @@ public final class SimulatedDataServer extends SimulatedHost {
     } else if (isAlwaysRedis) {
       data.forgetPrevious();
     }
-    lacksBacklog = isMaster() && (isAppendOnly || with == StartupData.EMPTY);
+    lacksBacklog = (isMaster() || startsWithoutRole) && (isAppendOnly || with == StartupData.EMPTY);
     replication.begin();
     switch (with) {
       case DATA -> {}
@@ -363,6 +363,7 @@ public final class SimulatedDataServer extends SimulatedHost {
   void createBacklog() {
     if (lacksBacklog && !isBundled()) {
       participant.changeHistory(() -> data.rename(world.newId()));
+      data.forgetPrevious();
     }
     lacksBacklog = false;
   }
@@ -371,6 +372,7 @@ public final class SimulatedDataServer extends SimulatedHost {
     Dataset before = data;
     if (isAlwaysRedis) {
       by.forgetPrevious();
+      lacksBacklog = false;
     }
     participant.changeHistory(() -> data = by);
     hasLoaded = by.keys() > 0;
@@ -655,7 +657,7 @@ public final class SimulatedDataServer extends SimulatedHost {
       return;
     }
     follows = master;
-    lacksBacklog = false;
+    lacksBacklog &= startsWithoutRole;
     isUnrelated = false;
     wasReconfigured = true;
     isFlushed &= !promoted;

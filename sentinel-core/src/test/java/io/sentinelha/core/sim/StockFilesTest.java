@@ -93,6 +93,81 @@ final class StockFilesTest {
     group.assertRecovers();
   }
 
+  @Test
+  void aShortFileDoesNotEraseAWitnessThatMayNotBePromoted() {
+    second.setPriority(0);
+    world.run(11_000);
+    group.writeWithout(first, third);
+    first.kill();
+    first.restart(StartupData.OLD);
+    world.network.heal();
+    group.writes.assertNoneIsAcknowledgedFor(10_000);
+
+    second.setPriority(100);
+
+    group.assertRecovers();
+  }
+
+  @Test
+  void aReplicaThatLacksOnlyUnconfirmedWritesOutranksAnOldFile() {
+    stopThirdWithKeysThatExpire();
+    world.network.cut(first, second);
+    group.writeEverywhere(1_200);
+    first.kill();
+    first.restart(StartupData.EMPTY);
+
+    group.assertRecovers();
+  }
+
+  @Test
+  void aFileOfUnknownAgeDoesNotEraseTheReplicaThatKeptRunning() {
+    stopThirdWithKeysThatExpire();
+    first.kill();
+    world.supervisors().forEach(SimulatedHost::kill);
+    first.restart(StartupData.EMPTY);
+    third.restart();
+    world.supervisors().forEach(SimulatedHost::restart);
+    group.writes.assertNoneIsAcknowledgedFor(10_000);
+
+    group.forceFailover();
+
+    group.writes.assertAllSurvive();
+  }
+
+  @Test
+  void aReplicaWithDeletedKeysGetsItsRoleBack() {
+    stopThirdWithKeysThatExpire();
+    first.append(Dataset.FLUSH);
+    world.run(20);
+    first.kill();
+    first.restart(StartupData.EMPTY);
+    world.run(1_000);
+
+    group.assertRecovers();
+  }
+
+  @Test
+  void aForcedFailoverToAnIncompleteFileIsCalledUnsafe() {
+    third.setPriority(0);
+    world.run(11_000);
+    syncFully(second);
+
+    group.forceFailover();
+    group.awaitEvent("+promoted-slave");
+
+    assertThat(group.events()).contains("+failover-unsafe");
+  }
+
+  private void stopThirdWithKeysThatExpire() {
+    first.addExpiringKeys(50);
+    world.run(1_000);
+    third.kill();
+    world.run(10_000);
+    first.expire(50);
+    group.writeEverywhere(1_000);
+    world.run(2_000);
+  }
+
   private void syncFully(SimulatedDataServer replica) {
     replica.aof.rewriteMillis = 20_000;
     replica.kill();

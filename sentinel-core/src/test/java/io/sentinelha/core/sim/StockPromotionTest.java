@@ -6,6 +6,8 @@ import io.sentinelha.core.engine.model.NodeSnapshot;
 import io.sentinelha.core.sim.SimulatedDataServer.StartupData;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What unfinished failovers leave behind in a lossless group of Redis servers. */
 final class StockPromotionTest {
@@ -75,6 +77,32 @@ final class StockPromotionTest {
     world.supervisors().forEach(SimulatedHost::kill);
     second.kill();
     second.restart(StartupData.EMPTY);
+
+    group.assertRecovers();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3})
+  void aMasterThatWasLastSeenEmptyHasStillInheritedWrites(int number) {
+    SimulatedSupervisor observer = world.supervisor(number);
+    world.network.cut(first, second);
+    second.kill();
+    second.restart(StartupData.EMPTY);
+    world.run(3_000);
+    world.network.cut(observer, second);
+    world.network.restore(first, second);
+    world.runUntil("it has synced", second::isLinked, 30_000);
+    world.run(3_000);
+    group.writeWithout(first, third);
+    third.streamDelayMillis = 60_000;
+    world.isolate(first);
+    world.runUntil("it is promoted", second::isMaster, 60_000);
+    world.network.restore(observer, second);
+    world.run(2_500);
+    second.kill();
+    world.network.heal();
+    world.run(15_000);
+    third.streamDelayMillis = 0;
 
     group.assertRecovers();
   }

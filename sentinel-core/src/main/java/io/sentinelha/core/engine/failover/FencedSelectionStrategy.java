@@ -121,7 +121,7 @@ final class FencedSelectionStrategy extends RedisSelectionStrategy {
     if (awaits(servers, stage)) {
       return false;
     }
-    if (!quorum.allows(best)) {
+    if (!quorum.allows(best) || best.file.awaitsRewrite()) {
       warnUnsafe(best, quorum);
     }
     return true;

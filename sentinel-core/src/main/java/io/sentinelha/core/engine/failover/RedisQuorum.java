@@ -37,20 +37,13 @@ record RedisQuorum(MonitoredMaster master, List<DataNode> stopped) {
     }
     return hasAllServers()
         && witnesses.size() < needed(master)
+        && !new RedisRecovery(master).isUndecided(stopped)
         && new RedisRecovery(master)
             .source(stopped)
             .filter(source -> ranks.hasAllOf(candidate, source))
             .filter(source -> !isContested(source))
             .filter(source -> !new RedisRecovery(master).mayHaveDeletedKeysOf(source))
             .isPresent();
-  }
-
-  /** Whether the master may go on from its file, if no witness can be promoted. */
-  boolean allowsMastersFile() {
-    return hasAllServers()
-        && knowsServers()
-        && MasterTrust.isCertain(master)
-        && new RedisRecovery(master).hasCompleteFile(master.node());
   }
 
   /**

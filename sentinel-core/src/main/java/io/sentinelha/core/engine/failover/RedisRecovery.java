@@ -16,15 +16,9 @@ import java.util.Optional;
 record RedisRecovery(MonitoredMaster master) {
 
   Optional<DataNode> source(List<DataNode> servers) {
-    List<DataNode> usable =
-        servers.stream().filter(n -> !new RedisWitnesses(master).hasLostData(n)).toList();
-    Optional<DataNode> furthest = furthest(usable.stream().filter(this::hasPosition).toList());
-    Optional<DataNode> fromFile =
-        usable.stream()
-            .filter(n -> !hasPosition(n) && (n.data().hasKeys() || hasCompleteFile(n)))
-            .max(
-                Comparator.<DataNode, Boolean>comparing(n -> n == master.node())
-                    .thenComparingLong(RedisRecovery::keys));
+    List<DataNode> usable = usable(servers);
+    Optional<DataNode> furthest = furthest(usable);
+    Optional<DataNode> fromFile = fromFile(usable);
     if (furthest.isPresent() && fromFile.isPresent()) {
       return isBetterThanFile(furthest.get(), fromFile.get()) ? furthest : fromFile;
     }
@@ -32,9 +26,35 @@ record RedisRecovery(MonitoredMaster master) {
   }
 
   /**
+   * Whether the master's data is gone, and the last writes could be either on a replica that kept
+   * running or in another replica's file. That choice is the operator's.
+   */
+  boolean isUndecided(List<DataNode> servers) {
+    List<DataNode> usable = usable(servers);
+    return fromFile(usable).filter(n -> n != master.node()).isPresent()
+        && furthest(usable)
+            .filter(new RedisWitnesses(master)::isWitness)
+            .filter(n -> !hasEveryConfirmedWrite(n) && !coversRunningMaster(n))
+            .filter(n -> new RedisRanks(master).lastReport().filter(r -> isCurrent(n, r)).isEmpty())
+            .isPresent();
+  }
+
+  private List<DataNode> usable(List<DataNode> servers) {
+    return servers.stream().filter(n -> !new RedisWitnesses(master).hasLostData(n)).toList();
+  }
+
+  private Optional<DataNode> fromFile(List<DataNode> servers) {
+    return servers.stream()
+        .filter(n -> !hasPosition(n) && (n.data().hasKeys() || hasCompleteFile(n)))
+        .max(
+            Comparator.<DataNode, Boolean>comparing(n -> n == master.node())
+                .thenComparingLong(RedisRecovery::keys));
+  }
+
+  /**
    * Whether this is the master, and it wrote each write to its file before any replica received it.
    */
-  boolean hasCompleteFile(DataNode node) {
+  private boolean hasCompleteFile(DataNode node) {
     return node == master.node()
         && node.data().stats().isAppendOnly()
         && node.file.syncsEveryWrite
@@ -62,7 +82,7 @@ record RedisRecovery(MonitoredMaster master) {
   private boolean hasEveryConfirmedWrite(DataNode node) {
     return new RedisRanks(master)
         .lastReport()
-        .filter(last -> wasConfirmedOnlyByWitnesses(last) && isCurrent(node, last))
+        .filter(last -> master.replicas().stream().allMatch(r -> hasWritesOf(r, node, last)))
         .isPresent();
   }
 
@@ -72,7 +92,8 @@ record RedisRecovery(MonitoredMaster master) {
   }
 
   /** Offsets run on across replication IDs, so they still order snapshots of unknown histories. */
-  private Optional<DataNode> furthest(List<DataNode> servers) {
+  private Optional<DataNode> furthest(List<DataNode> usable) {
+    List<DataNode> servers = usable.stream().filter(this::hasPosition).toList();
     RedisRanks ranks = new RedisRanks(master);
     return servers.stream()
         .max(
@@ -87,7 +108,8 @@ record RedisRecovery(MonitoredMaster master) {
       return true;
     }
     return !hasCompleteFile(fromFile)
-        && last.map(report -> isCurrent(node, report)).orElse(keys(node) >= keys(fromFile));
+        && last.map(report -> isCurrent(node, report))
+            .orElse(fromFile != master.node() || keys(node) >= keys(fromFile));
   }
 
   /** A master that kept running is as complete as its file would be after a restart. */
@@ -96,10 +118,13 @@ record RedisRecovery(MonitoredMaster master) {
         && new RedisRanks(master).covers(node, master.node());
   }
 
-  private boolean wasConfirmedOnlyByWitnesses(MasterReport last) {
-    return master.replicas().stream()
-        .allMatch(
-            r -> last.absent().contains(r.address) || new RedisWitnesses(master).isWitness(r));
+  /** Whether the node has all that this replica can have confirmed. */
+  private boolean hasWritesOf(DataNode replica, DataNode node, MasterReport last) {
+    RedisRanks ranks = new RedisRanks(master);
+    return new RedisWitnesses(master).isWitness(replica)
+        ? ranks.covers(node, replica)
+        : ranks.progress(node, last.data())
+            >= last.absent().getOrDefault(replica.address, Long.MAX_VALUE);
   }
 
   private boolean isCurrent(DataNode node, MasterReport last) {

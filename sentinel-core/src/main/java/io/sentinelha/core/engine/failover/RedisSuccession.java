@@ -47,12 +47,7 @@ public record RedisSuccession(EngineContext ctx, MonitoredMaster master) {
    */
   Optional<DataNode> choose(RedisQuorum quorum) {
     return bestReplica(n -> quorum.allows(n) && !n.file.awaitsRewrite())
-        .or(() -> Optional.of(master.node()).filter(n -> n.link.canSend(1) && mayResume(quorum)));
-  }
-
-  private boolean mayResume(RedisQuorum quorum) {
-    return quorum.allows(master.node())
-        || (quorum.allowsMastersFile() && bestReplica(quorum::allows).isEmpty());
+        .or(() -> Optional.of(master.node()).filter(n -> n.link.canSend(1) && quorum.allows(n)));
   }
 
   /** The quorum's proof overrides doubts about a replica's data, but not its priority or zone. */

@@ -7,7 +7,8 @@ import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.LastInfo;
 import io.sentinelha.core.engine.model.MasterReport;
 import io.sentinelha.core.engine.model.MonitoredMaster;
-import java.util.List;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -61,15 +62,33 @@ public record RedisWitnesses(MonitoredMaster master) {
       other.witness.masterReported(node.data().history().orElseThrow(), node.infoRequestedAt());
       other.witness.compare(other.info());
     }
-    List<Endpoint> absent =
-        master.replicas().stream()
-            .filter(r -> r.link.isRefused() && !info.attached().contains(r.address))
-            .map(r -> r.address)
-            .toList();
     master.stock.lastReport =
-        Optional.of(new MasterReport(master.configEpoch, info.receivedAt(), node.data(), absent));
+        Optional.of(
+            new MasterReport(master.configEpoch, info.receivedAt(), node.data(), absent(info)));
     new RedisRecords(master)
         .masterReported(node.data().history().orElseThrow(), !info.attached().isEmpty());
+  }
+
+  /**
+   * A restarted replica is attached in a new epoch, so it cannot have come and gone in this one.
+   */
+  private Map<Endpoint, Long> absent(LastInfo ofMaster) {
+    Map<Endpoint, Long> before =
+        master
+            .stock
+            .lastReport
+            .filter(
+                last ->
+                    last.epoch().equals(master.configEpoch) && last.data().hasIdOf(ofMaster.data()))
+            .map(MasterReport::absent)
+            .orElse(Map.of());
+    Map<Endpoint, Long> absent = new LinkedHashMap<>();
+    for (DataNode replica : master.replicas()) {
+      if (replica.link.isRefused() && !ofMaster.attached().contains(replica.address)) {
+        absent.put(replica.address, before.getOrDefault(replica.address, ofMaster.data().offset()));
+      }
+    }
+    return absent;
   }
 
   boolean isWitness(DataNode node) {

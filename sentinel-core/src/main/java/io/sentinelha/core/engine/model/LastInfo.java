@@ -132,7 +132,8 @@ public record LastInfo(
             && reply.keys().orElse(0) > 0;
     boolean isSameProcess = reply.runId().orElse(runId).equals(runId);
     long promoted = isReplica ? now : promotedAt;
-    NodeData updated = data.updatedBy(reply, isSameProcess);
+    NodeData updated =
+        data.updatedBy(reply, isSameProcess && !(isLossless && isMaster && hasSyncedUnseen(reply)));
     return new LastInfo(
         now,
         reply.runId().orElse(runId),
@@ -164,6 +165,18 @@ public record LastInfo(
         isLossless && reply.linkDownSeconds() < 0 ? updated.trustingWrites(reply) : updated,
         isMaster && isSameProcess ? promoted : EngineTime.NEVER,
         reply.synchronizing().stream().map(canonical).toList());
+  }
+
+  /** Whether a stock server was promoted with other data than this reply shows. */
+  private boolean hasSyncedUnseen(NodeInfo later) {
+    if (history.isEmpty() || later.history().isEmpty() || later.report().isPresent()) {
+      return false;
+    }
+    History seen = history.get();
+    History own = later.history().get();
+    return own.forkedAt() > 1
+        && !own.id().equals(seen.id())
+        && !(own.previousId().equals(seen.id()) && own.forkedAt() - 1 == seen.offset());
   }
 
   private FullSync fullSyncAfter(NodeInfo reply, Endpoint address, LastInfo master) {

@@ -19,7 +19,17 @@ public record ProvenanceRules(DataNode master, Map<Endpoint, DataNode> replicas)
    * Whether a sync from the other node would erase data that the other was seen to start without.
    */
   public static boolean holdsOnlyCopyFor(DataNode node, DataNode other) {
-    return (node.provenance().holdsOnlyCopy() && !other.provenance().holdsOnlyCopy())
+    // A master of a queue may restart without keys. The keys in a replica's old file then prove
+    // nothing against a server that kept running.
+    // StockFilesTest.aReplicaWithDeletedKeysGetsItsRoleBack
+    boolean isOutranked =
+        other.isStockLossless()
+            && !other.isConfiguredMaster()
+            && other.data().offset() > 0
+            && node.data().history().isEmpty();
+    return (node.provenance().holdsOnlyCopy()
+            && !other.provenance().holdsOnlyCopy()
+            && !isOutranked)
         || (!other.isConfiguredMaster() && isMissingFrom(other, node.data()));
   }
 

@@ -171,6 +171,19 @@ final class StockMutationTest {
             "false &&",
             "StockPromotionTest#aFencedMasterWithoutKeysIsNotTakenForANewDisk"),
         mutation(
+            "a server that was seen empty stays so",
+            "engine.model.LastInfo",
+            "own.forkedAt() > 1",
+            "false",
+            "StockPromotionTest#aMasterThatWasLastSeenEmptyHasStillInheritedWrites",
+            1),
+        mutation(
+            "an old file is the only copy",
+            "engine.model.ProvenanceRules",
+            "&& !isOutranked",
+            "",
+            "StockFilesTest#aReplicaWithDeletedKeysGetsItsRoleBack"),
+        mutation(
             "an outdated file is promoted",
             "engine.failover.RedisSuccession",
             "&& !n.file.awaitsRewrite()",
