@@ -19,17 +19,7 @@ public record ProvenanceRules(DataNode master, Map<Endpoint, DataNode> replicas)
    * Whether a sync from the other node would erase data that the other was seen to start without.
    */
   public static boolean holdsOnlyCopyFor(DataNode node, DataNode other) {
-    // A master of a queue may restart without keys. The keys in a replica's old file then prove
-    // nothing against a server that kept running.
-    // StockFilesTest.aReplicaWithDeletedKeysGetsItsRoleBack
-    boolean isOutranked =
-        other.isStockLossless()
-            && !other.isConfiguredMaster()
-            && other.data().offset() > 0
-            && node.data().history().isEmpty();
-    return (node.provenance().holdsOnlyCopy()
-            && !other.provenance().holdsOnlyCopy()
-            && !isOutranked)
+    return (node.provenance().holdsOnlyCopy() && !other.provenance().holdsOnlyCopy())
         || (!other.isConfiguredMaster() && isMissingFrom(other, node.data()));
   }
 
@@ -166,6 +156,12 @@ public record ProvenanceRules(DataNode master, Map<Endpoint, DataNode> replicas)
   }
 
   private void spareIfMasterStartedEmpty(DataNode replica) {
+    // Without a role, it gets no replica until a leader has compared all servers. The winner may
+    // rightly lack this replica's keys.
+    // StockFilesTest.aReplicaWithDeletedKeysGetsItsRoleBack
+    if (master.isStockLossless() && master.info().isReplica()) {
+      return;
+    }
     // The master restarts empty, and stays because the replica with the data cannot be promoted.
     // That replica must not be sent to it, until another copy has become the master.
     // LeftAloneTest.theOnlyCopyIsNoLongerSparedOnceAnotherCopyIsTheMaster

@@ -180,8 +180,8 @@ final class StockMutationTest {
         mutation(
             "an old file is the only copy",
             "engine.model.ProvenanceRules",
-            "&& !isOutranked",
-            "",
+            "master.isStockLossless()",
+            "false",
             "StockFilesTest#aReplicaWithDeletedKeysGetsItsRoleBack"),
         mutation(
             "an outdated file is promoted",
