@@ -91,6 +91,12 @@ public record ForkLog(List<Entry> forks) {
     return forks.stream().filter(fork -> fork.child.equals(child)).findFirst();
   }
 
+  public boolean descendsFrom(String id, String ancestor) {
+    return Stream.iterate(entry(id), Optional::isPresent, fork -> entry(fork.orElseThrow().parent))
+        .limit(MAX_FORKS)
+        .anyMatch(fork -> fork.orElseThrow().parent.equals(ancestor));
+  }
+
   /** Up to which offset the data has each history: its own first, and then its ancestors. */
   public Map<String, Long> heldBy(NodeData data) {
     Map<String, Long> held = new LinkedHashMap<>();

@@ -14,12 +14,16 @@ import java.util.stream.Stream;
  * @param start its replication IDs, and the offset that it inherited
  * @param earlier the replication IDs of earlier masters, the latest first
  * @param wasFollowed whether it has had a replica, which shows that its failover was committed
+ * @param isComplete whether {@code earlier} has the IDs of all servers at its election, so that any
+ *     other ID is a later one
  */
-public record MasterLineage(long epoch, History start, List<String> earlier, boolean wasFollowed) {
+public record MasterLineage(
+    long epoch, History start, List<String> earlier, boolean wasFollowed, boolean isComplete) {
 
   private static final int MAX_EARLIER = 8;
   private static final String EPOCH = "stock_epoch";
   private static final String FOLLOWED = "stock_followed";
+  private static final String COMPLETE = "stock_complete";
   private static final String ID = "stock_id_";
   private static final String PREVIOUS = "stock_previous_";
   private static final String EARLIER = "stock_earlier_";
@@ -41,9 +45,24 @@ public record MasterLineage(long epoch, History start, List<String> earlier, boo
             .filter(id -> !id.equals(history.id()))
             .toList();
     History start = start(history.id(), history.previousId(), inherited);
-    boolean wasFollowed =
-        before.filter(last -> last.wasFollowed && last.start.equals(start)).isPresent();
-    return Optional.of(new MasterLineage(epoch, start, earlier, isFollowed || wasFollowed));
+    Optional<MasterLineage> same = before.filter(last -> last.start.equals(start));
+    boolean wasFollowed = isFollowed || same.filter(MasterLineage::wasFollowed).isPresent();
+    return Optional.of(
+        new MasterLineage(
+            epoch,
+            start,
+            earlier,
+            wasFollowed,
+            same.filter(MasterLineage::isComplete).isPresent()));
+  }
+
+  /** Adds the replication IDs that all other servers have before the master gets a replica. */
+  public MasterLineage completedBy(List<String> ids) {
+    if (ids.size() > MAX_EARLIER || !ids.stream().allMatch(id -> Marks.isValid(EARLIER + id, 0))) {
+      return this;
+    }
+    List<String> all = Stream.concat(ids.stream(), earlier.stream()).distinct().toList();
+    return new MasterLineage(epoch, start, all, wasFollowed, true);
   }
 
   private static History start(String id, String previousId, long inherited) {
@@ -53,7 +72,7 @@ public record MasterLineage(long epoch, History start, List<String> earlier, boo
   /** A master without a backlog takes another ID when its first replica attaches. */
   public boolean isAfter(MasterLineage other) {
     if (epoch == other.epoch && start.equals(other.start)) {
-      return wasFollowed && !other.wasFollowed;
+      return !other.wasFollowed && (wasFollowed || (isComplete && !other.isComplete));
     }
     return epoch == other.epoch
         ? earlier.contains(other.start.id()) && !other.earlier.contains(start.id())
@@ -75,6 +94,7 @@ public record MasterLineage(long epoch, History start, List<String> earlier, boo
     for (String id : earlier) {
       all = all.with(EARLIER + id, 0);
     }
+    all = isComplete ? all.with(COMPLETE, 1) : all;
     return wasFollowed ? all.with(FOLLOWED, 1) : all;
   }
 
@@ -91,6 +111,7 @@ public record MasterLineage(long epoch, History start, List<String> earlier, boo
                     marks.get(EPOCH).orElse(0),
                     start,
                     marks.namesAfter(EARLIER).toList(),
-                    marks.get(FOLLOWED).isPresent()));
+                    marks.get(FOLLOWED).isPresent(),
+                    marks.get(COMPLETE).isPresent()));
   }
 }

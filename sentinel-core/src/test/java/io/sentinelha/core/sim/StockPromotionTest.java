@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.engine.model.NodeSnapshot;
 import io.sentinelha.core.sim.SimulatedDataServer.StartupData;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -102,6 +103,54 @@ final class StockPromotionTest {
     second.kill();
     world.network.heal();
     world.run(15_000);
+    third.streamDelayMillis = 0;
+
+    group.assertRecovers();
+  }
+
+  @Test
+  void aMasterThatWentOnFromItsFileFailsBeforeItReportsItsNewId() {
+    group.writeWithout(first, third);
+    first.kill();
+    second.kill();
+    first.restart();
+    second.restart();
+    group.awaitEvent("+master-affirmed");
+    first.refusesInfo = true;
+    group.writes.writeUntilAcknowledged(first);
+
+    first.kill();
+    first.refusesInfo = false;
+    first.restart(StartupData.EMPTY);
+
+    group.assertRecovers();
+  }
+
+  @Test
+  void aPromotionThatWasNotCommittedDoesNotMakeAReplicaAPredecessor() {
+    group.writeWithout(first, third);
+    world.isolate(first);
+    SimulatedSupervisor leader = group.awaitEvent("+selected-slave");
+    List<SimulatedSupervisor> peers =
+        world.supervisors().stream().filter(s -> s != leader).toList();
+    peers.forEach(SimulatedHost::kill);
+    world.run(3_000);
+    world.isolate(leader);
+    world.isolate(second);
+    peers.forEach(peer -> world.network.restore(peer, first));
+    third.streamDelayMillis = 600_000;
+    world.network.restore(first, third);
+    peers.forEach(SimulatedHost::restart);
+    world.runUntil("the first master stays", third::isLinked, 30_000);
+    world.network.restore(leader, first);
+    world.network.restore(leader, third);
+    world.run(5_000);
+
+    second.setPriority(0);
+    first.kill();
+    world.network.heal();
+    world.run(10_000);
+    second.setPriority(100);
     third.streamDelayMillis = 0;
 
     group.assertRecovers();

@@ -64,9 +64,30 @@ record RedisRanks(MonitoredMaster master) {
     master
         .stock
         .lineage
-        .filter(last -> last.wasFollowed() && progress(node, last.data()) >= last.start().offset())
-        .ifPresent(last -> closed.addAll(last.earlier()));
+        .filter(last -> hasCopied(node, last))
+        .ifPresent(last -> closed.addAll(predecessors(last)));
     return closed;
+  }
+
+  /** Whether this master or a later one had a replica, and the node has all that it inherited. */
+  private boolean hasCopied(DataNode node, MasterLineage lineage) {
+    NodeData data = node.data();
+    boolean hadFullSync =
+        data.history().isPresent()
+            && data.stats().isAppendOnly()
+            && !data.hasForked()
+            && node.info().linkedUntil() != EngineTime.NEVER;
+    return (lineage.wasFollowed() && progress(node, lineage.data()) >= lineage.start().offset())
+        || (lineage.isComplete()
+            && hadFullSync
+            && lineage.earlier().stream().noneMatch(data::hasId));
+  }
+
+  /** If a master stayed after a replica's promotion, that replica has confirmed writes of it. */
+  private List<String> predecessors(MasterLineage lineage) {
+    return lineage.earlier().stream()
+        .filter(id -> !master.stock.forks.descendsFrom(id, lineage.start().id()))
+        .toList();
   }
 
   /** If the master is certain, no other server has confirmed a write since it was promoted. */
@@ -124,7 +145,7 @@ record RedisRanks(MonitoredMaster master) {
             .stock
             .lineage
             .filter(saved -> ids.contains(saved.start().id()))
-            .map(MasterLineage::earlier)
+            .map(this::predecessors)
             .orElse(List.of()));
     return ids;
   }

@@ -32,6 +32,30 @@ record RedisRecords(MonitoredMaster master) {
     }
   }
 
+  /**
+   * A master that goes on from its file takes another ID when its first replica attaches, and may
+   * fail before it reports that. Its leader has fenced all servers, and so knows every older ID.
+   */
+  void promoted() {
+    List<DataNode> others = master.nodes().stream().filter(n -> n != master.current()).toList();
+    if (Fencing.of(master) == Fencing.REDIS && others.stream().allMatch(this::isFencedAndApart)) {
+      List<String> ids =
+          others.stream().flatMap(n -> n.data().history().stream()).map(History::id).toList();
+      master
+          .stock
+          .lineage
+          .filter(own -> own.data().hasIdOf(master.current().data()))
+          .ifPresent(own -> save(Optional.of(own.completedBy(ids))));
+    }
+  }
+
+  private boolean isFencedAndApart(DataNode node) {
+    return node.isFenced()
+        && node.info().receivedAt() >= master.votedAt
+        && !node.info().isLoading()
+        && !node.data().sharesIdWith(master.current().data());
+  }
+
   void learn(GroupSummary summary) {
     save(master.stock.forks.joinedWith(summary.forks().forks()));
     saveWitnesses(summary.witnesses());

@@ -213,6 +213,7 @@ public record ReplicaPromotion(EngineContext ctx, MonitoredMaster master) {
     ctx.wakeAt(ctx.now); // The rules that have already run depend on the outcome.
     if (promoted == master.node()) {
       new MasterReelection(ctx, master).won(awaiting);
+      new RedisRecords(master).promoted();
       for (DataNode replica :
           Fencing.changesViews(master) ? master.replicas() : List.<DataNode>of()) {
         if (replica.info().fencedIn() == awaiting.epoch().value() && !replica.followsMaster()) {

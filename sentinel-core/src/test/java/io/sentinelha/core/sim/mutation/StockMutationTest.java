@@ -184,6 +184,18 @@ final class StockMutationTest {
             "false",
             "StockFilesTest#aReplicaWithDeletedKeysGetsItsRoleBack"),
         mutation(
+            "an ID that no server had is not a later one",
+            "engine.failover.RedisRanks",
+            "lineage.isComplete()",
+            "false",
+            "StockPromotionTest#aMasterThatWentOnFromItsFileFailsBeforeItReportsItsNewId"),
+        mutation(
+            "every server that was promoted is a predecessor",
+            "engine.failover.RedisRanks",
+            "!master.stock.forks.descendsFrom(id, lineage.start().id())",
+            "true",
+            "StockPromotionTest#aPromotionThatWasNotCommittedDoesNotMakeAReplicaAPredecessor"),
+        mutation(
             "an outdated file is promoted",
             "engine.failover.RedisSuccession",
             "&& !n.file.awaitsRewrite()",
