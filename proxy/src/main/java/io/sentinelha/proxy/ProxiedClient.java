@@ -416,7 +416,7 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements Sessio
   @Override
   public void count(Incident incident) {
     group.service.count(incident);
-    if (incident == Incident.SESSION_LOST && session.isHeld()) {
+    if (incident == Incident.SESSION_LOST && session.isHeld() && !replicaPort) {
       group.service.subscribers.onAbandoned();
     }
   }

@@ -244,10 +244,17 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Ups
     if (session.onServerClosed()) {
       var inquiry =
           new CloseInquiries.Inquiry(
-              backend,
-              openedAt,
-              loss -> group.loop.execute(() -> deliver(() -> session.onServerLost(loss))));
+              backend, openedAt, loss -> group.loop.execute(() -> onCloseExplained(loss)));
       group.toControl(() -> group.service.inquire(inquiry));
+    }
+  }
+
+  /**
+   * A queued client has not seen the new route, which explains the close. It leaves in its turn.
+   */
+  private void onCloseExplained(LinkLoss loss) {
+    if (client.place != MoveQueue.Place.QUEUED) {
+      deliver(() -> session.onServerLost(loss));
     }
   }
 

@@ -27,15 +27,18 @@ final class ManySubscribersTest {
   private static final int TIMEOUT_MILLIS = 60_000;
   private static final int COUNT = MoveQueue.FEW + 8;
   private static final String RENEWAL = "subscribe c";
+  private static final String READ = "XREAD BLOCK 0 STREAMS s 1-0";
 
   private final Deque<AutoCloseable> opened = new ArrayDeque<>();
   private final List<RespClient> subscribers = new ArrayList<>();
   private final CompletableFuture<String> renewal = new CompletableFuture<>();
   private final int port = FreePorts.next();
   private volatile String instructions = "";
+  private volatile CompletableFuture<String> formersPong =
+      CompletableFuture.completedFuture("+OK\r\n");
   private volatile String module = "vectorset";
   private final ScriptedNode former =
-      open(new ScriptedNode(ServerSocketFactory.getDefault(), this::serve));
+      open(new ScriptedNode(ServerSocketFactory.getDefault(), this::serveAsFormer));
   private final ScriptedNode target =
       open(new ScriptedNode(ServerSocketFactory.getDefault(), this::serve));
   private final ScriptedNode leader =
@@ -63,9 +66,14 @@ final class ManySubscribersTest {
     return "*3\r\n" + bulk(kind) + bulk("c") + bulk("1");
   }
 
+  private String serveAsFormer(String command) {
+    return command.equals("PING") ? formersPong.join() : serve(command);
+  }
+
   private String serve(String command) {
     return switch (command) {
       case "SUBSCRIBE c" -> push("subscribe");
+      case READ -> ScriptedNode.NO_ANSWER;
       case RENEWAL -> renewal.join();
       case "INFO modules" -> bulk("module:name=" + module + ",ver=1\r\n");
       case "COMMAND" -> "*1\r\n*3\r\n+incr\r\n:2\r\n*1\r\n+write\r\n";
@@ -79,7 +87,7 @@ final class ManySubscribersTest {
         ("%%8 +ip +127.0.0.1 +port +%d +config-epoch +%d +hold-id +%d +hold-ms +600000"
                 + " +replicas *0 +hold-scope +%s +prepare %s ")
             .formatted(
-                (epoch == 0 ? former : target).port(),
+                (epoch != 1 ? former : target).port(),
                 epoch,
                 scope.isEmpty() ? 0 : 7,
                 scope,
@@ -164,6 +172,31 @@ final class ManySubscribersTest {
 
     assertAllMove(proxy);
     assertThat(leader.commands).noneMatch(c -> c.matches("SENTINEL PROXY PROGRESS .* 0 1"));
+  }
+
+  @Test
+  void aBlockedReadThatWaitedForItsTurnStillSurvivesACrash() throws Exception {
+    start(1_000);
+    for (RespClient subscriber : subscribers) {
+      subscriber.close();
+      open(new RespClient(port, TIMEOUT_MILLIS)).send(READ.split(" "));
+    }
+    until(() -> former.unanswered() == COUNT);
+    instruct(0, "all", false);
+    awaitReport("REPORT .* 7 0");
+    formersPong = new CompletableFuture<>(); // The proxy cannot learn why the connections end.
+    former.hangUpOnUnanswered();
+    until(() -> former.connections() == 1);
+    instruct(1, "all", false);
+    awaitReport("REPORT .* 7 1");
+    instruct(1, "", false);
+    until(() -> target.unanswered() == COUNT);
+    formersPong.complete("+OK\r\n");
+
+    target.close();
+    instruct(2, "", false);
+
+    until(() -> former.unanswered() == 2 * COUNT);
   }
 
   @ParameterizedTest

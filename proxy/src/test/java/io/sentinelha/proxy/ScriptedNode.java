@@ -38,6 +38,8 @@ final class ScriptedNode implements AutoCloseable {
   private final Function<String, String> replies;
   private final Queue<Socket> sockets = new ConcurrentLinkedQueue<>();
 
+  private final Queue<Socket> unanswered = new ConcurrentLinkedQueue<>();
+
   ScriptedNode(ServerSocketFactory factory, Function<String, String> replies) throws IOException {
     this.listener = factory.createServerSocket(0, 50, InetAddress.getLoopbackAddress());
     this.replies = replies;
@@ -85,6 +87,7 @@ final class ScriptedNode implements AutoCloseable {
         commands.add(command);
         String reply = replies.apply(command);
         if (reply.equals(NO_ANSWER)) {
+          unanswered.add(socket);
           in.transferTo(OutputStream.nullOutputStream());
         }
         socket.getOutputStream().write(reply.getBytes(ISO_8859_1));
@@ -113,6 +116,17 @@ final class ScriptedNode implements AutoCloseable {
       line.append((char) b);
     }
     return Integer.parseInt(line.substring(1).strip());
+  }
+
+  int unanswered() {
+    return unanswered.size();
+  }
+
+  /** Each of these connections counts until the other side has closed it too. */
+  void hangUpOnUnanswered() throws IOException {
+    for (Socket socket : unanswered) {
+      socket.shutdownOutput();
+    }
   }
 
   /** Refuses new connections, and serves those that exist. */

@@ -241,7 +241,8 @@ public final class ProxySession {
             : !session.isEnded();
     return session.held
         && isAtRest
-        && (session.isIdle() || session.isBlockedRead())
+        // A blocked subscriber cannot be asked with a PING for its last messages.
+        && (session.isIdle() || (session.isBlockedRead() && !session.state.isSubscribed()))
         && (session.blocking != null || session.requests.unsentBytes() == 0)
         && session.state.isMovable()
         && !session.state.isTracking()
