@@ -53,6 +53,7 @@ final class ConnectLimiterTest {
 
   @Test
   void cancelledAttemptsAreSkipped() {
+    busy = true;
     for (int i = 0; i < 64; i++) {
       enter(true);
     }
@@ -60,6 +61,8 @@ final class ConnectLimiterTest {
       enter(false);
     }
     enter(true);
-    await().until(() -> begun.size() == 65);
+    begun.get(0).run();
+
+    assertThat(begun).hasSize(65);
   }
 }
