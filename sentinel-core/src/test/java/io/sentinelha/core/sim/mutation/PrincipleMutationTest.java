@@ -130,8 +130,8 @@ final class PrincipleMutationTest {
         mutation(
             "fence: replicas go on acknowledging",
             "failover.RedisFences",
-            "&& !refusesMaster);",
-            "&& false);",
+            "|| !refusesMaster;",
+            "|| false;",
             "LosslessRedisTest.fencedReplicaHasNoServerToConnectTo"),
         mutation(
             "identity: a server is its address",
