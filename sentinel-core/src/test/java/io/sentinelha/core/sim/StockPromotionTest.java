@@ -156,6 +156,26 @@ final class StockPromotionTest {
     group.assertRecovers();
   }
 
+  @Test
+  void anOutdatedInfoOfAnEmptiedMasterDoesNotRankItsReplicas() {
+    second.setPriority(0);
+    world.run(11_000);
+    world.network.cut(first, third);
+    first.refusesInfo = true;
+    for (int i = 0; i < 2; i++) {
+      first.replicaOf(Optional.of(NodeSnapshot.NO_MASTER));
+      first.replicaOf(Optional.empty());
+    }
+    group.writes.writeUntilAcknowledged(first);
+
+    first.kill();
+    first.refusesInfo = false;
+    first.restart(StartupData.EMPTY);
+    world.run(10_000);
+
+    group.writes.assertAllAreOn(second);
+  }
+
   private void replaceFirstBySecond() {
     group.writeWithout(first, third);
     world.isolate(first);

@@ -97,7 +97,7 @@ record RedisRanks(MonitoredMaster master) {
     }
     boolean isShownByReport =
         master.topology.hasLostData()
-            ? isFurtherIn(master.node().restartTracker.before(), one, other)
+            ? isFurtherBeforeRestart(one, other)
             : lastReport()
                 .filter(last -> !mayHaveLaterHistory(other, last.data(), last.receivedAt()))
                 .filter(last -> isFurtherIn(last.data(), one, other))
@@ -110,6 +110,14 @@ record RedisRanks(MonitoredMaster master) {
             .filter(saved -> !mayHaveLaterHistory(other, saved.data(), Long.MIN_VALUE))
             .filter(saved -> isFurtherIn(saved.data(), one, other))
             .isPresent();
+  }
+
+  /** The master's last INFO may be outdated. Only a copy of the emptied master needs no check. */
+  private boolean isFurtherBeforeRestart(DataNode one, DataNode other) {
+    NodeData before = master.node().restartTracker.before();
+    boolean isCopy = other.data().hasIdOf(master.node().data());
+    return (isCopy || !mayHaveLaterHistory(other, before, Long.MIN_VALUE))
+        && isFurtherIn(before, one, other);
   }
 
   private boolean isFurtherIn(NodeData history, DataNode one, DataNode other) {
