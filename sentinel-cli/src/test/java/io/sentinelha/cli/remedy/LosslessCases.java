@@ -200,6 +200,21 @@ final class LosslessCases {
     }
   }
 
+  @Ends(PERSISTENCE_WEAK)
+  static void weakenedAppendOnlyFile(RemedyGroup group) throws Exception {
+    group.serverLines.addAll(
+        List.of(
+            "appendonly yes",
+            "appendfsync always",
+            "no-appendfsync-on-rewrite yes",
+            "aof-use-rdb-preamble no"));
+    group.start();
+    assertThat(group.attempt("doctor").out()).doesNotContain("no-appendfsync-on-rewrite");
+    group.set("write-safety lossless");
+    group.see(PERSISTENCE_WEAK, "no-appendfsync-on-rewrite").paste();
+    group.see(PERSISTENCE_WEAK, "aof-use-rdb-preamble").paste();
+  }
+
   @Ends(PROXY_REFUSED)
   static void masterWithAnOldProxyPassword(RemedyGroup group) throws Exception {
     group.serverLines.add(

@@ -14,11 +14,13 @@ import io.sentinelha.core.status.HealthReport;
 import io.sentinelha.core.status.Observations;
 import io.sentinelha.core.status.Precheck;
 import io.sentinelha.core.status.RemedyCommands;
+import io.sentinelha.core.status.health.StockLosslessFindings;
 import io.sentinelha.core.status.nodeconfig.DriftFindings;
 import io.sentinelha.core.status.nodeconfig.DriftFindings.NodeReplies;
 import io.sentinelha.core.status.nodeconfig.RefusedReadings;
 import io.sentinelha.core.status.nodeconfig.RefusedReadings.Refusal;
 import io.sentinelha.core.status.nodeconfig.SettingDrift.NodeSettings;
+import io.sentinelha.core.status.nodeconfig.WeakenedAof;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -195,7 +197,8 @@ final class DriftProbe {
           }
         };
     DriftFindings drift = drift(group, observed);
-    return compare(group, true, onFailure, drift::findings)
+    return compare(
+            group, true, onFailure, (master, replicas) -> judge(group, drift, master, replicas))
         .thenAccept(
             findings ->
                 results.put(
@@ -207,6 +210,15 @@ final class DriftProbe {
                         new RefusedReadings(drift.commands(), drift.accepted()).of(refusals),
                         group.settings().acceptedDifferences(),
                         findings)));
+  }
+
+  private static List<Finding> judge(
+      PrimaryView group, DriftFindings drift, NodeReplies master, List<NodeReplies> replicas) {
+    List<Finding> found = new ArrayList<>(drift.findings(master, replicas));
+    if (StockLosslessFindings.appliesTo(group)) {
+      found.addAll(WeakenedAof.of(drift.commands(), master, replicas));
+    }
+    return found;
   }
 
   /** The last findings, unless the running nodes or the accepted differences have changed since. */

@@ -377,7 +377,7 @@ public enum FindingCode {
   PERSISTENCE_WEAK(
       Section.SETUP,
       "In a lossless group, a restart or reboot of a node counts as a loss of its data.",
-      "Set `appendonly yes` and `appendfsync always` there."),
+      "Set `appendonly yes` and `appendfsync always` there, or correct the setting that it names."),
   ZONE_MAJORITY(
       Section.SETUP,
       "One zone holds so many supervisors that the others could not fail over without it.",
