@@ -107,10 +107,14 @@ final class ManySubscribersTest {
   }
 
   private ProxyServer start(int maxClients) throws Exception {
+    return start("--maxclients " + maxClients);
+  }
+
+  private ProxyServer start(String option) throws Exception {
     instruct(0, "", false);
     String options =
-        "--master m --io-threads 1 --hold-timeout 1h --server-timeout 1h --port %d --sentinels 127.0.0.1:%d --maxclients %d"
-            .formatted(port, leader.port(), maxClients);
+        "--master m --io-threads 1 --hold-timeout 1h --server-timeout 1h --port %d --sentinels 127.0.0.1:%d %s"
+            .formatted(port, leader.port(), option);
     ProxyServer proxy = open(ProxyServer.start(ProxyConfig.of(List.of(options.split(" ")))));
     for (int i = 0; i < COUNT; i++) {
       subscribers.add(open(new RespClient(port, TIMEOUT_MILLIS)));
@@ -244,11 +248,33 @@ final class ManySubscribersTest {
     awaitReport("PROGRESS .* 0 1");
     instruct(1, "", false);
 
-    for (RespClient subscriber : subscribers) {
-      assertThatThrownBy(() -> subscriber.receive(TIMEOUT_MILLIS))
-          .isInstanceOf(IOException.class)
-          .isNotInstanceOf(SocketTimeoutException.class);
-    }
+    subscribers.forEach(ManySubscribersTest::assertIsDisconnected);
     until(() -> proxy.status().get(0).abandonedMoves() == COUNT && former.connections() == 0);
+  }
+
+  @Test
+  void onlyAClientOfTheMasterPortCountsAsAnAbandonedMove() throws Exception {
+    int replicaPort = FreePorts.next();
+    ProxyServer proxy = start("--replica-port " + replicaPort);
+    renewal.complete(push("subscribe"));
+    // Without replicas, both ports lead to the master and are held. MONITOR cannot move.
+    RespClient ofMasterPort = open(new RespClient(port, TIMEOUT_MILLIS));
+    RespClient ofReplicaPort = open(new RespClient(replicaPort, TIMEOUT_MILLIS));
+    ofMasterPort.call("MONITOR");
+    ofReplicaPort.call("MONITOR");
+
+    promote(false);
+
+    assertIsDisconnected(ofMasterPort);
+    assertIsDisconnected(ofReplicaPort);
+    // The status is a periodic snapshot.
+    until(() -> proxy.status().stream().anyMatch(s -> s.epoch() == 1 && s.clients() == COUNT));
+    assertThat(proxy.status().get(0).abandonedMoves()).isEqualTo(1);
+  }
+
+  private static void assertIsDisconnected(RespClient client) {
+    assertThatThrownBy(() -> client.receive(TIMEOUT_MILLIS))
+        .isInstanceOf(IOException.class)
+        .isNotInstanceOf(SocketTimeoutException.class);
   }
 }

@@ -80,4 +80,20 @@ final class PublisherHoldTest {
     h.session.release();
     assertThat(h.closed).isEqualTo(!moves);
   }
+
+  @ParameterizedTest
+  @CsvSource({"PING,true", "SUBSCRIBE news,false"})
+  void blockedReaderMovesAfterWritesResumeUnlessItIsSubscribed(String before, boolean moves) {
+    String read = "XREAD BLOCK 0 STREAMS s 1-0";
+    h.call("HELLO 3", before, read);
+    assertThat(h.executed).endsWith(read);
+
+    h.session.hold();
+    assertThat(h.session.canMoveLater()).isEqualTo(moves);
+
+    h.switchOver();
+    h.run();
+    assertThat(h.closed).isFalse();
+    assertThat(h.executed).filteredOn(read::equals).hasSize(2);
+  }
 }
