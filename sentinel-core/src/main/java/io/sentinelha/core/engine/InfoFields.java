@@ -22,22 +22,28 @@ public final class InfoFields {
   private final @Nullable Field[] lastInBucket = new Field[BUCKETS];
   private final List<String> headings = new ArrayList<>();
 
+  /** The first character of each field, in order. */
+  private final String initials;
+
   /** Skips malformed lines. */
   public InfoFields(String text) {
     this.text = text;
+    // Without the optimizing compiler, an array is faster to scan than a string.
+    char[] chars = text.toCharArray();
+    StringBuilder found = new StringBuilder(BUCKETS);
     int start = 0;
-    while (start < text.length()) {
-      start = addLine(start) + 1;
+    while (start < chars.length) {
+      start = addLine(chars, start, found) + 1;
     }
+    this.initials = found.toString();
   }
 
   /** Returns the end of the line. */
-  private int addLine(int start) {
-    int length = text.length();
+  private int addLine(char[] chars, int start, StringBuilder foundInitials) {
     int colon = -1;
     int end = start;
-    for (; end < length; end++) {
-      char c = text.charAt(end);
+    for (; end < chars.length; end++) {
+      char c = chars[end];
       if (c == '\r' || c == '\n') {
         break;
       }
@@ -50,7 +56,8 @@ public final class InfoFields {
       Field field = new Field(start, colon, end, lastInBucket[bucket]);
       lastInBucket[bucket] = field;
       inOrder.add(field);
-    } else if (text.charAt(start) == '#') {
+      foundInitials.append(text.charAt(start));
+    } else if (chars[start] == '#') {
       headings.add(text.substring(start, end));
     }
     return end;
@@ -82,8 +89,9 @@ public final class InfoFields {
   /** Passes on the name and value of each field whose name has this prefix, in order. */
   public void forEach(String prefix, BiConsumer<String, String> action) {
     char first = prefix.charAt(0);
-    for (Field field : inOrder) {
-      if (text.charAt(field.start) == first && text.startsWith(prefix, field.start)) {
+    for (int i = initials.indexOf(first); i >= 0; i = initials.indexOf(first, i + 1)) {
+      Field field = inOrder.get(i);
+      if (text.startsWith(prefix, field.start)) {
         action.accept(text.substring(field.start, field.colon), value(field));
       }
     }

@@ -20,6 +20,16 @@ final class InfoFieldsTest {
   }
 
   @Test
+  void charactersBeyondAsciiDoNotShiftOrEndAField() {
+    // The low bytes of the second and third character are a line feed and a colon.
+    String path = "/éĊĺ" + Character.toString(0x1f600) + Character.toString(0xdc80);
+    InfoFields parsed = new InfoFields("config_file:" + path + "\r\nrole:master");
+
+    assertThat(parsed.find("config_file")).contains(path);
+    assertThat(parsed.find("role")).contains("master");
+  }
+
+  @Test
   void listsTheFieldsOfAPrefixInOrder() {
     List<String> listed = new ArrayList<>();
 
