@@ -63,11 +63,10 @@ public record HealthReport(
   public HealthReport with(Function<PrimaryView, List<Finding>> more) {
     List<HealthVerdict> all = new ArrayList<>();
     for (HealthVerdict verdict : masters) {
-      List<Finding> findings =
-          Stream.concat(verdict.findings().stream(), more.apply(verdict.master()).stream())
-              .sorted(Finding.WORST_FIRST)
-              .toList();
-      all.add(new HealthVerdict(verdict.master(), findings));
+      List<Finding> findings = new ArrayList<>(verdict.findings());
+      findings.addAll(more.apply(verdict.master()));
+      findings.sort(Finding.WORST_FIRST);
+      all.add(new HealthVerdict(verdict.master(), List.copyOf(findings)));
     }
     all.sort(WORST_FIRST);
     return new HealthReport(view, now, connection, own, List.copyOf(all));

@@ -19,7 +19,9 @@ public record HealthVerdict(PrimaryView master, List<Finding> findings) {
 
   /** The first finding, unless it is only advice. */
   public Optional<Finding> cause() {
-    return findings.stream().findFirst().filter(first -> first.severity() != Severity.ADVICE);
+    return findings.isEmpty() || findings.get(0).severity() == Severity.ADVICE
+        ? Optional.empty()
+        : Optional.of(findings.get(0));
   }
 
   /** A source counts as stopped also if its supervisors have no record of that. */
@@ -53,6 +55,9 @@ public record HealthVerdict(PrimaryView master, List<Finding> findings) {
   /** 0 if the master is down, up to 4 if it is healthy. */
   public int rank() {
     Optional<Severity> worst = cause().map(Finding::severity);
+    if (worst.isEmpty()) {
+      return HEALTHY_RANK;
+    }
     return findings.stream()
         .filter(finding -> worst.equals(Optional.of(finding.severity())))
         .mapToInt(finding -> finding.impact().rank)

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
 import io.sentinelha.core.engine.Endpoint;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -64,7 +65,9 @@ public record ShellCommand(List<Argument> arguments, Optional<Endpoint> node) {
   }
 
   ShellCommand with(List<? extends Argument> more) {
-    return new ShellCommand(Stream.concat(arguments.stream(), more.stream()).toList(), node);
+    List<Argument> all = new ArrayList<>(arguments);
+    all.addAll(more);
+    return new ShellCommand(List.copyOf(all), node);
   }
 
   /** Appends the options that reach the supervisor, as in {@link Observations#connection}. */

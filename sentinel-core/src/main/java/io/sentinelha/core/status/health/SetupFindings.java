@@ -147,13 +147,15 @@ final class SetupFindings {
     Confirmations group = facts.confirmations();
     int needed = group.needed(group.successor().orElse(facts.master().node()));
     int replicas = facts.master().replicas().size();
+    if (needed <= 0 || needed < replicas) {
+      return Optional.empty();
+    }
     String text =
         "the guard needs %s of %s replicas: after a failover the new master refuses writes"
             .formatted(needed, replicas);
     String remedy =
         "while the master takes writes, add a replica. A lower "
             + "min-replicas-to-write would keep fewer copies of each write";
-    return Optional.of(FindingCode.GUARD_TIGHT.advice(text, remedy))
-        .filter(any -> needed > 0 && needed >= replicas);
+    return Optional.of(FindingCode.GUARD_TIGHT.advice(text, remedy));
   }
 }
