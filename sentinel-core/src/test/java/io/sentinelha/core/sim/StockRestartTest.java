@@ -2,6 +2,7 @@ package io.sentinelha.core.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.core.engine.Account;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.EngineReply;
 import io.sentinelha.core.engine.Event;
@@ -198,6 +199,26 @@ final class StockRestartTest {
     group.awaitEvent("+failover-unsafe");
     group.writes.writeUntilAcknowledged(second);
     group.writes.assertAllAreOn(second);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, passed the lossless check", "true, acknowledged writes may be lost"})
+  void theRecordSaysWhetherTheQuorumRuleAllowedThePromotion(boolean isForced, String verdict) {
+    start("everysec");
+    first.kill();
+    if (isForced) {
+      third.kill();
+      world.run(5_000);
+      group.forceFailover();
+    }
+    group.awaitEvent("+promoted-slave");
+    world.run(5_000);
+
+    assertThat(world.supervisors().stream().flatMap(one -> one.failoverRecords.stream()))
+        .filteredOn(
+            record -> record.standing() == Account.Standing.LEADER && record.to().isPresent())
+        .isNotEmpty()
+        .allMatch(record -> record.reason().startsWith(verdict));
   }
 
   @Test

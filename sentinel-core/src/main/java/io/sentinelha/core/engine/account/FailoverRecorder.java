@@ -13,6 +13,7 @@ import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
+import io.sentinelha.core.engine.failover.Fencing;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.Failover.Reconfiguring;
@@ -41,6 +42,11 @@ public final class FailoverRecorder implements FailoverObserver {
 
   private static final int MAX_ENTRIES = 200;
   private static final int MAX_VERDICTS = 100;
+
+  /** Conditional, because the rule also allows the best remaining copy once all servers answer. */
+  private static final String BY_QUORUM_RULE =
+      "passed the lossless check: under the guarantee's conditions, such as one failed server at a"
+          + " time, only writes that no proxy or WAIT confirmed can be missing";
 
   private final EngineContext ctx;
   private final MonitoredMaster master;
@@ -245,6 +251,10 @@ public final class FailoverRecorder implements FailoverObserver {
 
   @Override
   public void selected(DataNode chosen) {
+    // A choice against the quorum rule has been assessed as unsafe by now.
+    if (reason.isEmpty() && Fencing.of(master) == Fencing.REDIS && !master.mode.followsSource()) {
+      reason = BY_QUORUM_RULE;
+    }
     note(What.SELECTED, chosen.address, "");
     emitRecord();
   }
@@ -361,7 +371,10 @@ public final class FailoverRecorder implements FailoverObserver {
       reason = "";
       return;
     }
-    aborted("no result was announced before epoch " + in + " began");
+    aborted(
+        epoch.isAfter(in)
+            ? "the failover of the earlier epoch " + in + " took effect instead"
+            : "no result was announced before epoch " + in + " began");
     epoch = in;
     open = true;
     trigger = Optional.empty();

@@ -188,4 +188,21 @@ final class ElectionRecordTest {
               assertThat(m.details()).startsWith("epoch " + first().epoch() + ": too few votes");
             });
   }
+
+  @Test
+  void anAttemptThatAnEarlierEpochEndsSaysSo() {
+    subject.feed(
+        new Event.HelloTold(
+            "10.0.1.1,26379," + id("a") + ",6," + EngineFixture.NAME + ",10.0.0.1,6379,0"));
+    PEERS.forEach(name -> votes.put(name, Optional.of("a")));
+    run(1_500);
+
+    subject.feed(
+        new Event.HelloTold(
+            "10.0.1.1,26379," + id("a") + ",7," + EngineFixture.NAME + ",10.0.0.2,6379,5"));
+
+    assertThat(first().epoch()).isEqualTo(7);
+    assertThat(first().reason())
+        .isEqualTo("the failover of the earlier epoch 5 took effect instead");
+  }
 }
