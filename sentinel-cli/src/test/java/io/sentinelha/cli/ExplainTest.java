@@ -8,6 +8,9 @@ import io.sentinelha.testkit.FreePorts;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the output of explain and history for given failover records. */
 final class ExplainTest {
@@ -293,6 +296,48 @@ final class ExplainTest {
     try (FakeSupervisor witness = telling(account, List.of())) {
       assertThat(explain(witness).out())
           .contains("no vote: could not save (No space left on device)");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"kept", "aborted"})
+  void aLaterRecordRefersToTheLastFailover(String outcome) throws Exception {
+    String account = VOTER.replace("switched", outcome).replace("silence", "no-term");
+    List<List<String>> history =
+        List.of(
+            List.of("epoch", "7", "outcome", outcome),
+            List.of("epoch", "6", "outcome", "aborted"),
+            List.of(
+                "epoch", "5", "outcome", "switched", "old-address", "a:1", "new-address", "b:1"),
+            List.of("epoch", "4", "outcome", "switched"));
+    try (FakeSupervisor voter =
+        FakeSupervisor.start("", new FakeSupervisor.Past(account, List.of(), history))) {
+      assertThat(explain(voter).out())
+          .startsWith(
+              "The last completed failover was from a:1 to b:1. To see it, add --failover 5")
+          .contains("(orders:7)", "a server rejoins");
+      assertThat(explain(voter, "--failover", "7").out()).startsWith("orders ");
+      assertThat(explain(voter, "--json").out()).startsWith("{");
+    }
+  }
+
+  @Test
+  void anIdIsAcceptedInPlaceOfTheName() throws Exception {
+    try (FakeSupervisor voter = telling(VOTER, List.of())) {
+      assertThat(explain(voter, "orders:7").out()).startsWith("orders was failed over");
+      assertThat(explain(voter, "orders:6").err()).contains("with the id orders:6");
+      assertThat(explain(voter, "nosuch:7").status()).isEqualTo(3);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"passed the lossless check, true", "no acknowledged write is lost, false"})
+  void onlyAProofReplacesTheLoss(String reason, boolean showsLoss) throws Exception {
+    String account = VOTER.replace("\"reason\":\"", "\"reason\":\"" + reason);
+    try (FakeSupervisor voter = telling(account, List.of())) {
+      String text = explain(voter).out();
+      assertThat(text).contains("  writes  " + reason);
+      assertThat(text.contains("  lost    ")).isEqualTo(showsLoss);
     }
   }
 }

@@ -112,4 +112,36 @@ final class HistoryTest {
     assertThat(CliResult.of("history", "--help").out().replaceAll("\\s+", " "))
         .contains("the times are the leader's");
   }
+
+  private static List<String> entry(String epoch, String outcome, String from) {
+    return List.of("id", epoch, "epoch", epoch, "outcome", outcome, "old-address", from);
+  }
+
+  @Test
+  void aFailoverThatWasLearnedLateIsListedBelowItsRivals() throws Exception {
+    List<String> beforeLossOfState = entry("20", "aborted", "c");
+    CliResult outcome =
+        history(
+            List.of(
+                entry("8", "kept", "b"),
+                entry("5", "switched", "a"),
+                entry("7", "aborted", "a"),
+                entry("6", "aborted", "a"),
+                beforeLossOfState));
+    assertThat(outcome.out().lines().skip(1).map(line -> line.split(" ")[0]))
+        .containsExactly("8", "7", "6", "5", "20");
+  }
+
+  @Test
+  void aVoterShowsTheLeadersAssessment() throws Exception {
+    List<String> led = List.of("id", "orders:7", "reason", "passed", "standing", "leader");
+    List<String> seen = List.of("id", "orders:7", "reason", "", "standing", "voter");
+    try (FakeSupervisor leader =
+            FakeSupervisor.start("", new FakeSupervisor.Past(null, List.of(), List.of(led)));
+        FakeSupervisor voter =
+            FakeSupervisor.start(
+                "", new FakeSupervisor.Past(null, List.of(leader.port()), List.of(seen)))) {
+      assertThat(CliResult.of("history", "-p", voter.port()).out()).contains("passed");
+    }
+  }
 }

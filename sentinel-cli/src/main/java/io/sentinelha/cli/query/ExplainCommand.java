@@ -8,12 +8,16 @@ import io.sentinelha.cli.client.MasterName;
 import io.sentinelha.cli.client.ResultPrinter;
 import io.sentinelha.cli.client.SupervisorClient;
 import io.sentinelha.cli.query.MergedFailoverRecords.SupervisorRecord;
+import io.sentinelha.core.history.FailoverHistory;
+import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -35,9 +39,12 @@ import picocli.CommandLine.Option;
     },
     footer = {
       "  sentinel explain                         the last failover of the only master",
+      "  sentinel explain mymaster:7              an ID from 'sentinel history'",
       "  sentinel explain mymaster --failover 7 -p 26379"
     })
 public final class ExplainCommand extends ClientCommand {
+
+  private static final Pattern ID = Pattern.compile("(.+):(\\d+|restart-\\w+)");
 
   @Mixin private MasterName.Filter filter = new MasterName.Filter();
 
@@ -58,6 +65,11 @@ public final class ExplainCommand extends ClientCommand {
   @Override
   public Integer call() {
     Optional<String> master = filter.get();
+    Optional<String> owner = master.filter(any -> failover.isEmpty()).flatMap(this::masterOfId);
+    if (owner.isPresent()) {
+      failover = master;
+      master = owner;
+    }
     CurrentOutages outages = CurrentOutages.at(target, master, spec);
     String name =
         master
@@ -89,9 +101,34 @@ public final class ExplainCommand extends ClientCommand {
       document.put("outages", outages.masters());
       ResultPrinter.json(out(), document);
     } else {
-      ExplanationFormatter.print(new EscapingWriter(out()), explanation, details);
+      PrintWriter out = new EscapingWriter(out());
+      String outcome = explanation.end().account().outcome();
+      if (failover.isEmpty() && !List.of("switched", "under-way").contains(outcome)) {
+        lastSwitch(name).ifPresent(entry -> ExplanationFormatter.referTo(out, entry));
+      }
+      ExplanationFormatter.print(out, explanation, details);
     }
     return 0;
+  }
+
+  /** The master in a failover's ID. A master's own name may look like an ID, and comes first. */
+  private Optional<String> masterOfId(String argument) {
+    Matcher id = ID.matcher(argument);
+    return id.matches() && !target.masters().contains(argument)
+        ? Optional.of(id.group(1))
+        : Optional.empty();
+  }
+
+  /** The history's last change of master, which re-elections and aborted attempts may follow. */
+  private Optional<Map<String, String>> lastSwitch(String name) {
+    String all = Integer.toString(FailoverHistory.Bounds.DEFAULT.perMaster());
+    try {
+      return target.request("HISTORY", name, "COUNT", all).maps().stream()
+          .filter(entry -> "switched".equals(entry.get("outcome")))
+          .findFirst();
+    } catch (CommandFailedException e) {
+      return Optional.empty(); // The user may be allowed to run EXPLAIN alone.
+    }
   }
 
   private static String onlyOne(List<String> names) {

@@ -71,6 +71,16 @@ final class ExplanationFormatter {
     out.flush();
   }
 
+  /** Names an entry of the history, ahead of a newer record in which the master did not change. */
+  static void referTo(PrintWriter out, Map<String, String> failover) {
+    out.println(
+        "The last completed failover was from %s to %s. To see it, add --failover %s"
+            .formatted(
+                failover.get("old-address"), failover.get("new-address"), failover.get("epoch")));
+    out.println("This is a later record:");
+    out.println();
+  }
+
   private void headline() {
     SupervisorRecord end = all.end();
     String name = main.account().primary();
@@ -108,7 +118,9 @@ final class ExplanationFormatter {
         List.of("switched", "kept").contains(end.account().outcome()) && !reason.isEmpty();
     if (isAssessed) {
       out.println("  writes  " + reason);
-    } else if (hasLoss()) {
+    }
+    // Beside that proof, a count of unacknowledged bytes would only alarm.
+    if (hasLoss() && !reason.startsWith("no acknowledged write is lost")) {
       out.println("  lost    " + loss.summary());
       loss.window().ifPresent(window -> out.println("          " + window));
     }
@@ -136,7 +148,8 @@ final class ExplanationFormatter {
             .orElse("");
     return switch (main.account().cause()) {
       case "ordered" -> "an operator, or a start or stop hook, requested it";
-      case "no-term" -> "a lossless master needs a new term at setup and after a restart";
+      case "no-term" ->
+          "a re-election of the master, as when a lossless group is set up or a server rejoins it";
       case "unseen" -> "unknown to the supervisors that replied";
       case "went-back" -> "it restarted with missing data, or its data could not be verified";
       default -> details.isEmpty() ? main.account().cause() : details;

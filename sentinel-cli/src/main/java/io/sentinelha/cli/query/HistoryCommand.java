@@ -10,11 +10,13 @@ import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -60,19 +62,43 @@ public final class HistoryCommand extends ClientCommand {
             session.request(List.of("HISTORY", name, "COUNT", Integer.toString(count))).maps());
       }
     }
-    List<Map<String, String>> all = newestFirst(PeerHistories.merge(target, own, count));
+    List<List<Map<String, String>>> lists = PeerHistories.merge(target, own, count);
     PrintWriter out = out();
     if (wantsJson()) {
-      ResultPrinter.json(out, "FailoverList", all);
+      ResultPrinter.json(out, "FailoverList", newestFirst(lists));
       return 0;
     }
     CurrentOutages.at(target, master, spec).print(out, hasColours());
+    List<Map<String, String>> all =
+        newestFirst(lists.stream().map(HistoryCommand::rivalsByEpoch).toList());
     if (all.isEmpty()) {
       out.println("no failovers on record");
     } else {
       new HistoryFormatter(out, Terminal.current()).print(all);
     }
     return 0;
+  }
+
+  /**
+   * A supervisor can learn of a failover after rival attempts in later epochs. Only those change
+   * places with it, because epochs start again when a supervisor loses its state.
+   */
+  private static List<Map<String, String>> rivalsByEpoch(List<Map<String, String>> entries) {
+    List<Map<String, String>> sorted = new ArrayList<>(entries);
+    for (int i = 1; i < sorted.size(); i++) {
+      if (isLaterRival(sorted.get(i), sorted.get(i - 1))) {
+        Collections.swap(sorted, i, i - 1);
+      }
+    }
+    return sorted;
+  }
+
+  private static boolean isLaterRival(Map<String, String> attempt, Map<String, String> failover) {
+    return "switched".equals(failover.get("outcome"))
+        && "aborted".equals(attempt.get("outcome"))
+        && Objects.equals(attempt.get("old-address"), failover.get("old-address"))
+        && PeerHistories.number(attempt.getOrDefault("epoch", ""))
+            > PeerHistories.number(failover.getOrDefault("epoch", ""));
   }
 
   private record Dated(Instant end, Map<String, String> fields) {}

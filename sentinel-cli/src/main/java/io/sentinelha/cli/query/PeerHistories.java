@@ -76,13 +76,17 @@ final class PeerHistories {
                     .filter(e -> Objects.equals(e.get("old-address"), own.get("old-address"))))
             .toList();
     Map<String, String> merged = new LinkedHashMap<>(own);
-    Collections.min(all, BEST_INFORMED_FIRST)
-        .forEach(
-            (field, value) -> {
-              if (field.equals("began") || (field.endsWith("-ms") && !value.isEmpty())) {
-                merged.put(field, value);
-              }
-            });
+    Map<String, String> best = Collections.min(all, BEST_INFORMED_FIRST);
+    best.forEach(
+        (field, value) -> {
+          if (field.equals("began") || (field.endsWith("-ms") && !value.isEmpty())) {
+            merged.put(field, value);
+          }
+        });
+    // Only the leader records what its choice means for the writes.
+    if ("".equals(own.get("reason")) && Objects.equals(best.get("outcome"), own.get("outcome"))) {
+      merged.put("reason", best.getOrDefault("reason", ""));
+    }
     Map<String, String> loss = Collections.max(all, BY_KNOWN_LOSS);
     Stream.of("loss", "lost-bytes-at-least")
         .filter(loss::containsKey)
@@ -112,7 +116,7 @@ final class PeerHistories {
     }
   }
 
-  private static long number(String text) {
+  static long number(String text) {
     return text.matches("\\d{1,18}") ? Long.parseLong(text) : -1;
   }
 }
