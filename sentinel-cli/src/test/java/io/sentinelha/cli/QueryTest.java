@@ -327,4 +327,10 @@ final class QueryTest {
     all.addAll(List.of("--port", supervisor.port()));
     return CliResult.of(all.toArray(String[]::new));
   }
+
+  @Test
+  void aSwitchoverShowsAForecastOfFailure() {
+    assertThat(ask("switchover", "orders", "--yes").out())
+        .contains("what-if: would NOT be failed over");
+  }
 }

@@ -105,6 +105,15 @@ final class SwitchoverEntrancesTest {
     assertThat(group.master()).isEqualTo(unsafe);
   }
 
+  @Test
+  void theCommandDoesNotNameTheReplicaThatACrashWouldPromote() {
+    eventually(() -> group.cli("what-if").status() == 0);
+
+    assertThat(group.cli("switchover", "--force", "--yes").out())
+        .contains("takes over")
+        .doesNotContain("would be failed over to");
+  }
+
   private void refuses(String entrance, Callable<String> request) throws Exception {
     assertThat(request.call())
         .as(entrance)

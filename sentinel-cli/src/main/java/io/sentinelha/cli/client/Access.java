@@ -25,7 +25,8 @@ public record Access(
     Connection.Encryption tls, Credentials supervisorLogin, Credentials serverLogin) {
 
   static final String SUPERVISOR_ADVICE =
-      "correct the login in the file of --profile, or set REDISCLI_AUTH and, if needed, --user";
+      "set REDISCLI_AUTH to the supervisors' password and, if needed, add --user;"
+          + " if you use a profile, correct the login there";
   public static final String DATA_NODE_ADVICE =
       "set server-user and server-password in the profile, or MASTER_USER and MASTER_PASSWORD";
 

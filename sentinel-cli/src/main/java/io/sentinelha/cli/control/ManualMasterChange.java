@@ -12,6 +12,7 @@ import io.sentinelha.core.engine.LinkView;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.Role;
+import io.sentinelha.core.forecast.Forecast;
 import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
 import java.time.Duration;
@@ -70,7 +71,7 @@ final class ManualMasterChange {
                 replica.get("slave-repl-offset"),
                 state(replica)));
       }
-      print("  what-if: " + forecast());
+      obstacle().ifPresent(text -> print("  what-if: " + text));
       if (oldMasterRejectsSupervisors()) {
         print(
             "  "
@@ -103,14 +104,16 @@ final class ManualMasterChange {
     return silence < Math.min(unserved, LinkView.LATELY_MILLIS);
   }
 
-  private String forecast() {
+  /** A forecast of success is left out: it is for a crash, and may name another replica. */
+  private Optional<String> obstacle() {
     try {
-      return target
-          .request(SupervisorClient.FORECAST_TIMEOUT, List.of("WHATIF", name))
-          .map()
-          .getOrDefault("headline", "");
+      Map<String, String> forecast =
+          target.request(SupervisorClient.FORECAST_TIMEOUT, List.of("WHATIF", name)).map();
+      return Forecast.Outcome.PROMOTION.wireName().equals(forecast.get("outcome"))
+          ? Optional.empty()
+          : Optional.ofNullable(forecast.get("headline"));
     } catch (CommandFailedException e) {
-      return e.text(); // The command itself may still succeed.
+      return Optional.of(e.text()); // The command itself may still succeed.
     }
   }
 

@@ -86,7 +86,8 @@ final class SupervisorClientTest {
     assertThat(ping(open, unknown, Credentials.NONE)).isEqualTo("PONG");
     assertThatThrownBy(
             () -> client(open, Access.of(Connection.Encryption.NONE, unknown)).open(TIMEOUT))
-        .hasMessageContaining("denied access");
+        .hasMessageContainingAll(
+            "denied access", "(set REDISCLI_AUTH to the supervisors' password");
   }
 
   private static String ping(Endpoint node, Credentials atSupervisors, Credentials atNodes)
