@@ -37,7 +37,8 @@ final class FencedSelectionStrategy extends RedisSelectionStrategy {
 
   @Override
   public void replace(Selecting stage) {
-    if (master.replicas().isEmpty() || (stage.forced() && !master.isDown())) {
+    boolean isWorking = !master.isDown() && !master.node().isFenced();
+    if (master.replicas().isEmpty() || (stage.forced() && isWorking)) {
       replaceWithoutQuorum(stage);
       return;
     }
@@ -53,7 +54,7 @@ final class FencedSelectionStrategy extends RedisSelectionStrategy {
     master.observer.replicasRanked(ReplicaSelection.verdicts(selection.replicas(), selection));
     if (chosen.isPresent()) {
       new ReplicaPromotion(ctx, master).begin(stage, chosen.get());
-    } else if (stage.forced()) {
+    } else if (stage.acceptsLoss()) {
       succession
           .chooseByForce(quorum)
           .ifPresentOrElse(
@@ -100,7 +101,7 @@ final class FencedSelectionStrategy extends RedisSelectionStrategy {
   }
 
   private void replaceWithoutQuorum(Selecting stage) {
-    if (stage.forced() || !master.node().isFenced()) {
+    if (stage.acceptsLoss() || !master.node().isFenced()) {
       super.replace(stage);
     } else {
       new FailoverAbort(ctx, master)

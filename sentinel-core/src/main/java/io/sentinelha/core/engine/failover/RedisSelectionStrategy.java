@@ -69,7 +69,7 @@ class RedisSelectionStrategy implements SelectionStrategy {
     }
     master.observer.replicasRanked(ReplicaSelection.verdicts(selection.replicas(), selection));
     if (best.isEmpty()) {
-      new ReplicaPromotion(ctx, master).abortWithoutReplica(selecting.forced());
+      new ReplicaPromotion(ctx, master).abortWithoutReplica(selecting);
     } else if (prepare(selecting, best.get())) {
       announceRisk(selecting, best.get(), group);
       new ReplicaPromotion(ctx, master).begin(selecting, best.get());

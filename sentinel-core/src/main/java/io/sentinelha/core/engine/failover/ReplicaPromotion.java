@@ -61,10 +61,10 @@ public record ReplicaPromotion(EngineContext ctx, MonitoredMaster master) {
    * Aborts for lack of an eligible replica. A running master that was made a replica gets its role
    * back, since the group would otherwise have no master.
    */
-  void abortWithoutReplica(boolean isForced) {
+  void abortWithoutReplica(Selecting stage) {
     String why = "no replica is eligible for promotion";
     DemotedMaster demoted = new DemotedMaster(ctx, master);
-    if (isForced ? demoted.canBeForced() : demoted.canBeRestored()) {
+    if (stage.acceptsLoss() ? demoted.canBeForced() : demoted.canBeRestored()) {
       restore(why + "; the demoted master is promoted again");
     } else if (demoted.runsAsReplica() && demoted.replicatesFromOutside()) {
       Endpoint other = ctx.announced(master.node().info().replicatesFrom().orElseThrow());

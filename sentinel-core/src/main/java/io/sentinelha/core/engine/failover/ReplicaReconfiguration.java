@@ -123,8 +123,11 @@ public record ReplicaReconfiguration(EngineContext ctx, MonitoredMaster master) 
    */
   private void undone(Reconfiguring stage) {
     DataNode promoted = stage.promoted();
+    DemotedMaster demoted = new DemotedMaster(ctx, master);
     boolean restorable =
-        new DemotedMaster(ctx, master).replicatesFromDownNode(promoted) && promoted.link.canSend(1);
+        !demoted.needsQuorum()
+            && demoted.replicatesFromDownNode(promoted)
+            && promoted.link.canSend(1);
     master.observer.saved();
     master.events.publish(EventName.FAILOVER_END_UNDONE);
     finish(stage);

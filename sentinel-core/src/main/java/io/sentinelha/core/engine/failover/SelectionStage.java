@@ -42,7 +42,7 @@ record SelectionStage(EngineContext ctx, MonitoredMaster master) {
           .switchoverTarget()
           .ifPresentOrElse(
               target -> strategy().switchTo(stage, target),
-              () -> new ReplicaPromotion(ctx, master).abortWithoutReplica(true));
+              () -> new ReplicaPromotion(ctx, master).abortWithoutReplica(stage));
     }
   }
 }

@@ -110,6 +110,11 @@ public sealed interface Failover permits Failover.Active, Failover.Idle {
       return !(reason() instanceof FailoverReason.Automatic);
     }
 
+    /** Whether an operator has accepted that writes may be lost. */
+    default boolean acceptsLoss() {
+      return reason() instanceof FailoverReason.Forced;
+    }
+
     default boolean changesRole() {
       return reason() instanceof FailoverReason.Reelection again && again.mode().isPresent();
     }
