@@ -1,7 +1,9 @@
 package io.sentinelha.core.sim;
 
+import static io.sentinelha.core.sim.SimulationRun.MASTER;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.model.NodeSnapshot;
 import io.sentinelha.core.sim.SimulatedDataServer.StartupData;
 import java.util.List;
@@ -174,6 +176,61 @@ final class StockPromotionTest {
     world.run(10_000);
 
     group.writes.assertAllAreOn(second);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aPlannedChangeGivesNoRoleToAMasterThatRestartsMeanwhile(boolean isCoordinated) {
+    group.writeWithout(first, third);
+    third.setPriority(0);
+    second.aof.rewriteMillis = 5_000;
+    second.aof.fullSyncEnded(second.data().copy(), world.scheduler.now());
+    world.run(1_500);
+    world
+        .supervisor(1)
+        .ask(
+            id ->
+                isCoordinated
+                    ? new Event.HandOver(id, MASTER)
+                    : new Event.Switchover(id, MASTER, Optional.empty(), 10_000),
+            reply -> {});
+    world.runUntil("writes are paused", first::areWritesPaused, 2_000);
+    world.run(100);
+
+    first.kill();
+    first.restart(StartupData.EMPTY);
+    world.run(100);
+    second.setPriority(0);
+    world.supervisor(1).feed(new Event.Refresh(MASTER, 0));
+    world.run(3_000);
+
+    assertThat(first.promotions).isZero();
+    second.setPriority(100);
+    group.assertRecovers();
+  }
+
+  @Test
+  void aLateInfoFromAnEarlierPromotionDoesNotRankTheServers() {
+    SimulatedSupervisor observer = world.supervisor(3);
+    third.setPriority(0);
+    group.writeWithout(first, third);
+    world.isolate(first);
+    second.replicaOf(Optional.empty());
+    world.network.cutOneWay(second, observer);
+    observer.feed(new Event.Refresh(MASTER, 0));
+    group.writes.writeUntilAcknowledged(second);
+    world.supervisors().forEach(s -> world.network.cutOneWay(s, second));
+    second.kill();
+    world.run(3_000);
+
+    world.network.restoreOneWay(second, observer);
+    world.run(500);
+    world.network.restore(first, observer);
+    world.run(20_000);
+
+    assertThat(first.promotions).isZero();
+    third.setPriority(100);
+    group.assertRecovers();
   }
 
   private void replaceFirstBySecond() {

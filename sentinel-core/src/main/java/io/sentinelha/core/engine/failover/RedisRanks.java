@@ -96,12 +96,13 @@ record RedisRanks(MonitoredMaster master) {
       return false;
     }
     boolean isShownByReport =
-        master.topology.hasLostData()
-            ? isFurtherBeforeRestart(one, other)
-            : lastReport()
-                .filter(last -> !mayHaveLaterHistory(other, last.data(), last.receivedAt()))
-                .filter(last -> isFurtherIn(last.data(), one, other))
-                .isPresent();
+        lastReport()
+            .filter(
+                last ->
+                    hasCopiedLoss(other)
+                        || !mayHaveLaterHistory(other, last.data(), last.notBefore()))
+            .filter(last -> isFurtherIn(last.data(), one, other))
+            .isPresent();
     return isShownByReport
         || master
             .stock
@@ -112,12 +113,8 @@ record RedisRanks(MonitoredMaster master) {
             .isPresent();
   }
 
-  /** The master's last INFO may be outdated. Only a copy of the emptied master needs no check. */
-  private boolean isFurtherBeforeRestart(DataNode one, DataNode other) {
-    NodeData before = master.node().restartTracker.before();
-    boolean isCopy = other.data().hasIdOf(master.node().data());
-    return (isCopy || !mayHaveLaterHistory(other, before, Long.MIN_VALUE))
-        && isFurtherIn(before, one, other);
+  private boolean hasCopiedLoss(DataNode node) {
+    return master.topology.hasLostData() && node.data().hasIdOf(master.node().data());
   }
 
   private boolean isFurtherIn(NodeData history, DataNode one, DataNode other) {

@@ -62,9 +62,12 @@ public record RedisWitnesses(MonitoredMaster master) {
       other.witness.masterReported(node.data().history().orElseThrow(), node.infoRequestedAt());
       other.witness.compare(other.info());
     }
+    if (node.infoNotBefore() < master.stock.adoptedAt || hasLostData(node)) {
+      return;
+    }
     master.stock.lastReport =
         Optional.of(
-            new MasterReport(master.configEpoch, info.receivedAt(), node.data(), absent(info)));
+            new MasterReport(master.configEpoch, node.infoNotBefore(), node.data(), absent(info)));
     new RedisRecords(master)
         .masterReported(node.data().history().orElseThrow(), !info.attached().isEmpty());
   }

@@ -84,6 +84,11 @@ public final class DataNode {
   private long infoSentAt = EngineTime.NEVER;
   private int pendingInfos;
 
+  /** No unanswered INFO was requested before this time. */
+  private long infosPendingSince = EngineTime.NEVER;
+
+  private long infoNotBefore = EngineTime.NEVER;
+
   DataNode(EngineContext ctx, GroupHandle group, Endpoint address, Role assumed) {
     this.ctx = ctx;
     this.group = group;
@@ -204,6 +209,7 @@ public final class DataNode {
 
   /** Sends INFO now, even if an earlier request is unanswered. */
   public void requestInfo() {
+    infosPendingSince = isInfoPending() ? infosPendingSince : ctx.now;
     infoSentAt = ctx.now;
     pendingInfos++;
     send(new LinkRequest.Info());
@@ -212,6 +218,11 @@ public final class DataNode {
   /** When the last INFO was requested; {@link EngineTime#NEVER} if a newer one is wanted. */
   public long infoRequestedAt() {
     return isInfoPending() ? EngineTime.NEVER : infoSentAt;
+  }
+
+  /** The server wrote its last INFO at this time or later, however late the reply arrived. */
+  public long infoNotBefore() {
+    return infoNotBefore;
   }
 
   /** Makes the next INFO request due at once. */
@@ -244,6 +255,7 @@ public final class DataNode {
     LastInfo before = info;
     info = updated;
     infoText = reply.text();
+    infoNotBefore = Math.max(infosPendingSince, infoRequestedAt());
     writes = writes.updatedBy(before, info, reply.changes(), infoRequestedAt());
     if (!info.runId().equals(before.runId())) {
       task.refusedPromotion = false;

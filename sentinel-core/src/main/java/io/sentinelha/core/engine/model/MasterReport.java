@@ -10,8 +10,9 @@ import java.util.Map;
  * restart.
  *
  * @param epoch of the configuration; in a later one, the same server may have begun another history
+ * @param notBefore when it was requested; the time of its arrival proves nothing
  * @param absent the replicas that could confirm nothing, because they were not running, each with
  *     the master's offset when that was first seen
  */
 public record MasterReport(
-    Epoch epoch, long receivedAt, NodeData data, Map<Endpoint, Long> absent) {}
+    Epoch epoch, long notBefore, NodeData data, Map<Endpoint, Long> absent) {}

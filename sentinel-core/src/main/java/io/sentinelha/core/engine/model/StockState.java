@@ -21,6 +21,9 @@ public final class StockState {
   public Optional<MasterReport> lastReport = Optional.empty();
   public Optional<PendingCommit> pendingCommit = Optional.empty();
 
+  /** When a peer's configuration was last adopted. An earlier INFO may be of another history. */
+  public long adoptedAt = EngineTime.NEVER;
+
   /** When the master was last re-elected. */
   public long reelectedAt = EngineTime.NEVER;
 

@@ -226,6 +226,7 @@ public record HelloHandler(EngineContext ctx, MasterRegistry registry) {
   private void adoptConfiguration(
       MonitoredMaster master, PeerSupervisor from, Endpoint to, Epoch config) {
     master.configEpoch = config;
+    master.stock.adoptedAt = ctx.now;
     master.scheduleSave();
     Endpoint old = master.node().address;
     if (to.equals(old)) {
