@@ -47,7 +47,8 @@ record RedisFences(EngineContext ctx, MonitoredMaster master) {
     return node.isFenced()
         && node.task.requestedAt >= stage.since()
         && node.task.answeredAt >= node.task.requestedAt
-        && node.info().receivedAt() >= node.task.answeredAt;
+        && node.info().receivedAt() >= node.task.answeredAt
+        && node.infoNotBefore() >= node.task.requestedAt;
   }
 
   boolean isUnfenced(DataNode node) {

@@ -1,0 +1,47 @@
+package io.sentinelha.core.sim;
+
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** Replies that no longer describe a server, in a lossless group of Redis servers. */
+final class StockLateReplyTest {
+  /** A server whose replies are late is not marked as down in these scenarios. */
+  private static final int DOWN_AFTER = 60_000;
+
+  private final SimulationRun world =
+      SimulationRun.of(7, 3, 2, LosslessGroup.SETTINGS.withDownAfterMillis(DOWN_AFTER));
+  private final LosslessGroup group = new LosslessGroup(world);
+  private final SimulatedDataServer first = group.server(1);
+  private final SimulatedDataServer second = group.server(2);
+  private final SimulatedDataServer third = group.server(3);
+
+  StockLateReplyTest() {
+    world.servers().forEach(LosslessGroup::makeStock);
+    world.runUntil("all supervisors know the group", world::isDiscoveryComplete, 15_000);
+    group.writes.writeUntilAcknowledged(first);
+    world.run(12_000);
+  }
+
+  @Test
+  void theAnswerToAnEarlierFenceDoesNotConfirmALaterOne() {
+    third.setPriority(1);
+    world.supervisors().forEach(s -> world.network.cut(s, first));
+    world.run(DOWN_AFTER - 2_000);
+    world.supervisors().forEach(s -> world.network.cutOneWay(second, s));
+    SimulatedSupervisor leader = group.awaitEvent("+elected-leader");
+    world.run(200);
+    world.supervisors().forEach(s -> world.network.cutOneWay(s, second));
+    group.forgetEvents();
+
+    second.replicaOf(Optional.of(first.address)); // As when a peer has re-elected the master.
+    group.writes.writeUntilAcknowledged(first);
+    world.runUntil(
+        "the leader tries again",
+        () -> leader.notices.stream().anyMatch(n -> n.event().equals("+elected-leader")),
+        25_000);
+    world.network.restoreOneWay(second, leader);
+    world.run(1_000);
+
+    group.assertRecovers();
+  }
+}
