@@ -1,5 +1,9 @@
 package io.sentinelha.core.sim;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sentinelha.core.engine.model.NodeSnapshot;
+import io.sentinelha.core.sim.SimulatedDataServer.StartupData;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -20,6 +24,34 @@ final class StockLateReplyTest {
     world.runUntil("all supervisors know the group", world::isDiscoveryComplete, 15_000);
     group.writes.writeUntilAcknowledged(first);
     world.run(12_000);
+  }
+
+  @Test
+  void aServerThatRestartsAfterItsFenceIsNotPromoted() {
+    group.writeWithout(first, third);
+    second.setPriority(0);
+    third.pause();
+    first.replicaOf(Optional.of(NodeSnapshot.NO_MASTER)); // As after an aborted switchover.
+    SimulatedSupervisor leader = group.awaitEvent("+elected-leader");
+    world.run(200);
+
+    first.kill();
+    first.restart(StartupData.EMPTY);
+    first.pause();
+    world.runUntil(
+        "the leader has reconnected",
+        () -> first.inboundConnections.stream().anyMatch(c -> c.client == leader),
+        2_000);
+    world.run(50);
+    third.resume();
+    world.run(50);
+    first.resume();
+    world.run(100);
+
+    assertThat(first.promotions).isZero();
+    second.setPriority(100);
+
+    group.assertRecovers();
   }
 
   @Test

@@ -48,7 +48,8 @@ record RedisFences(EngineContext ctx, MonitoredMaster master) {
         && node.task.requestedAt >= stage.since()
         && node.task.answeredAt >= node.task.requestedAt
         && node.info().receivedAt() >= node.task.answeredAt
-        && node.infoNotBefore() >= node.task.requestedAt;
+        && node.infoNotBefore() >= node.task.requestedAt
+        && node.link.isOpenSince(node.infoNotBefore());
   }
 
   boolean isUnfenced(DataNode node) {

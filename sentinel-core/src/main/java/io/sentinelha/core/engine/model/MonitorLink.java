@@ -265,6 +265,11 @@ public final class MonitorLink {
     return command.isOpen();
   }
 
+  /** Whether one connection has lasted since that moment, and so leads to the same process. */
+  public boolean isOpenSince(long moment) {
+    return command.isOpen() && command.openedAt() <= moment;
+  }
+
   /** Whether a request can be sent now; {@code references} scales the limit of pending ones. */
   public boolean canSend(int references) {
     return command.isOpen() && pending < MAX_PENDING * references;
