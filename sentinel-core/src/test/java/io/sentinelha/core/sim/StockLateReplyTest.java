@@ -76,4 +76,23 @@ final class StockLateReplyTest {
 
     group.assertRecovers();
   }
+
+  @Test
+  void aLateInfoDoesNotShowWhenAReplicaStopped() {
+    second.replication().stopFollowing();
+    first.replication().forgetLinked(second);
+    world.network.cut(first, second);
+    world.supervisors().forEach(s -> world.network.cutOneWay(first, s));
+    world.run(1_100);
+    world.network.restore(first, second);
+    group.writeWithout(first, third);
+
+    second.kill();
+    first.kill();
+    world.run(1_500);
+    world.network.heal();
+    world.run(500);
+
+    group.assertRecovers();
+  }
 }

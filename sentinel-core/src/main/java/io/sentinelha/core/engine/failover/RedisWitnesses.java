@@ -87,7 +87,8 @@ public record RedisWitnesses(MonitoredMaster master) {
             .orElse(Map.of());
     Map<Endpoint, Long> absent = new LinkedHashMap<>();
     for (DataNode replica : master.replicas()) {
-      if (replica.link.isRefused() && !ofMaster.attached().contains(replica.address)) {
+      if (replica.link.isRefusedSince(master.current().infoNotBefore())
+          && !ofMaster.attached().contains(replica.address)) {
         absent.put(replica.address, before.getOrDefault(replica.address, ofMaster.data().offset()));
       }
     }

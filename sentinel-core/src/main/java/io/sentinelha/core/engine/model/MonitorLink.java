@@ -388,6 +388,11 @@ public final class MonitorLink {
     return refusedSince != EngineTime.NEVER;
   }
 
+  /** Whether connections have been refused since that moment. A single reset proves nothing. */
+  public boolean isRefusedSince(long moment) {
+    return refusedMillis() > 0 && refusedSince <= moment;
+  }
+
   /** Restarts the down-after timers, for example because the node has a new role. */
   public void resetDownTimer(long now) {
     if (unansweredSince != EngineTime.NEVER || !command.isOpen()) {
