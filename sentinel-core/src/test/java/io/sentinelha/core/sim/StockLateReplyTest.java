@@ -95,4 +95,27 @@ final class StockLateReplyTest {
 
     group.assertRecovers();
   }
+
+  @Test
+  void anInfoFromBeforeItsRestartDoesNotMakeAReplicaAWitness() {
+    world.servers().forEach(server -> server.isAppendOnly = false);
+    world.run(11_000);
+    first.refusesInfo = true;
+    world.run(10);
+    Dataset snapshot = second.data().copy();
+    group.writeWithout(first, third);
+
+    second.replace(snapshot);
+    second.kill();
+    second.streamDelayMillis = 600_000;
+    second.restart();
+    world.runUntil("it is attached", second::isLinked, 5_000);
+    world.run(1_500);
+    world.isolate(first);
+    second.streamDelayMillis = 0;
+    world.run(DOWN_AFTER + 10_000);
+
+    first.refusesInfo = false;
+    group.assertRecovers();
+  }
 }

@@ -59,7 +59,7 @@ public record RedisWitnesses(MonitoredMaster master) {
       return;
     }
     for (DataNode other : master.nodes()) {
-      other.witness.masterReported(node.data().history().orElseThrow(), node.infoRequestedAt());
+      other.witness.masterReported(node.data().history().orElseThrow(), node.infoNotBefore());
       other.witness.compare(other.info());
     }
     if (node.infoNotBefore() < master.stock.adoptedAt || hasLostData(node)) {
