@@ -1,7 +1,9 @@
 package io.sentinelha.core.sim;
 
+import static io.sentinelha.core.sim.SimulationRun.MASTER;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.model.NodeSnapshot;
 import io.sentinelha.core.sim.SimulatedDataServer.StartupData;
 import java.util.Optional;
@@ -116,6 +118,26 @@ final class StockLateReplyTest {
     world.run(DOWN_AFTER + 10_000);
 
     first.refusesInfo = false;
+    group.assertRecovers();
+  }
+
+  @Test
+  void aReplicaThatMissedASwitchoverConfirmsWritesOfAnUncommittedMaster() {
+    SimulatedSupervisor leader = world.supervisor(1);
+    world.supervisors().forEach(s -> world.network.cut(s, third));
+    world.run(DOWN_AFTER + 5_000);
+    group.switchOver(Optional.of(second));
+    group.writes.writeUntilAcknowledged(second);
+    world.run(15_000);
+
+    leader.ask(
+        id -> new Event.Switchover(id, MASTER, Optional.of(first.address), 10_000), reply -> {});
+    world.runUntil("the first server is promoted again", first::isMaster, 10_000);
+    leader.kill();
+    world.supervisors().forEach(s -> world.network.cut(s, first));
+    group.writes.writeUntilAcknowledged(first);
+    world.run(DOWN_AFTER + 10_000);
+
     group.assertRecovers();
   }
 }

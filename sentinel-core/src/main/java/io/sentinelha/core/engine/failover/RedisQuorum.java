@@ -30,9 +30,8 @@ record RedisQuorum(MonitoredMaster master, List<DataNode> stopped) {
     List<DataNode> witnesses = witnesses();
     List<DataNode> covered =
         witnesses.stream().filter(other -> ranks.covers(candidate, other)).toList();
-    // Every write is on the master, so as a witness it needs no second one.
-    if (covered.size() >= needed(master)
-        || (covered.contains(master.node()) && MasterTrust.isCertain(master))) {
+    // The master alone is no quorum: a replica that missed its fence may follow a promoted server.
+    if (covered.size() >= needed(master)) {
       return true;
     }
     return hasAllServers()
