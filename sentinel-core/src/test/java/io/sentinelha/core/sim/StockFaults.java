@@ -27,21 +27,20 @@ final class StockFaults {
   /** Whether supervisors lose their state in this run. Servers then restart only one at a time. */
   private final boolean losesState;
 
+  /** Whether faults follow the steps of leaders closely in this run, and end sooner. */
+  private final boolean hasBursts;
+
   StockFaults(SimulationRun world, AcknowledgedWrites writes) {
     this.world = world;
     this.random = world.newRandom();
     this.writes = writes;
     this.losesState = world.seed % 4 == 0;
+    this.hasBursts = world.seed % 7 == 2;
   }
 
   /** Begins one fault, which ends within 8 s. */
   void next() {
-    recovering.removeIf(
-        s ->
-            s.isAlive()
-                && (s.isLinked() || s.replication().goodReplicas(1_000) > 0)
-                && writes.missingOn(s).isEmpty());
-    hasLostData &= !recovering.isEmpty();
+    forgetRecovered();
     switch (random.nextInt(15)) {
       case 0, 1, 2 -> crash(server());
       case 3, 11 -> {
@@ -62,6 +61,15 @@ final class StockFaults {
       case 13 -> any(world.servers()).aof.rewrite(world.scheduler.now());
       default -> switchOver(any(world.supervisors()));
     }
+  }
+
+  private void forgetRecovered() {
+    recovering.removeIf(
+        s ->
+            s.isAlive()
+                && (s.isLinked() || s.replication().goodReplicas(1_000) > 0)
+                && writes.missingOn(s).isEmpty());
+    hasLostData &= !recovering.isEmpty();
   }
 
   private void crash(SimulatedDataServer server) {
@@ -201,10 +209,24 @@ final class StockFaults {
     if (random.nextInt(world.seed % 5 == 0 ? 2 : 8) == 0) {
       world.scheduler.in(random.nextInt(30), () -> cut(leader, world.allHosts()));
     }
+    if (hasBursts && random.nextInt(3) == 0) {
+      world.scheduler.in(random.nextInt(random.nextBoolean() ? 100 : 1_500), this::strike);
+    }
+  }
+
+  /** A second fault, while the supervisors' views of the group still differ. */
+  private void strike() {
+    forgetRecovered();
+    switch (random.nextInt(5)) {
+      case 0, 1 -> crash(server());
+      case 2 -> cut(any(world.supervisors()), world.servers());
+      case 3 -> cut(server(), world.servers());
+      default -> switchOver(any(world.supervisors()));
+    }
   }
 
   private long duration() {
-    return 1L + random.nextInt(random.nextInt(3) == 0 ? 200 : 7_000);
+    return 1L + random.nextInt(random.nextInt(3) == 0 ? 200 : hasBursts ? 3_000 : 7_000);
   }
 
   private SimulatedDataServer server() {
