@@ -122,7 +122,26 @@ final class StockLateReplyTest {
   }
 
   @Test
-  void aReplicaThatMissedASwitchoverConfirmsWritesOfAnUncommittedMaster() {
+  void theMasterAloneIsNoQuorum() {
+    confirmWriteOnUncommittedMaster();
+    world.run(DOWN_AFTER + 10_000);
+
+    group.assertRecovers();
+  }
+
+  @Test
+  void aMasterThatEndsAtAPromotionDoesNotOutrankThePromotedServer() {
+    confirmWriteOnUncommittedMaster();
+    first.setPriority(0);
+    world.supervisors().forEach(s -> world.network.restore(s, first));
+    world.run(DOWN_AFTER + 10_000);
+
+    first.setPriority(100);
+    group.assertRecovers();
+  }
+
+  /** The third server misses both switchovers, so it still names the first as its master. */
+  private void confirmWriteOnUncommittedMaster() {
     SimulatedSupervisor leader = world.supervisor(1);
     world.supervisors().forEach(s -> world.network.cut(s, third));
     world.run(DOWN_AFTER + 5_000);
@@ -136,8 +155,5 @@ final class StockLateReplyTest {
     leader.kill();
     world.supervisors().forEach(s -> world.network.cut(s, first));
     group.writes.writeUntilAcknowledged(first);
-    world.run(DOWN_AFTER + 10_000);
-
-    group.assertRecovers();
   }
 }

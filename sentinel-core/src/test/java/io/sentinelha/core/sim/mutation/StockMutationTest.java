@@ -196,6 +196,25 @@ final class StockMutationTest {
             "true",
             "StockPromotionTest#aPromotionThatWasNotCommittedDoesNotMakeAReplicaAPredecessor"),
         mutation(
+            "a promoted server confirms nothing before its commit",
+            "engine.failover.RedisRanks",
+            "progress(one, history) > reached",
+            "progress(one, history) >= reached",
+            "StockLateReplyTest#aMasterThatEndsAtAPromotionDoesNotOutrankThePromotedServer"),
+        mutation(
+            "any answer confirms a fence",
+            "engine.failover.RedisFences",
+            "&& node.infoNotBefore() >= node.task.requestedAt",
+            "",
+            "StockLateReplyTest#theAnswerToAnEarlierFenceDoesNotConfirmALaterOne"),
+        mutation(
+            "a switchover forces a promotion",
+            "engine.failover.ReplicaPromotion",
+            "stage.acceptsLoss()",
+            "stage.forced()",
+            "StockPromotionTest#aPlannedChangeGivesNoRoleToAMasterThatRestartsMeanwhile",
+            false),
+        mutation(
             "an outdated file is promoted",
             "engine.failover.RedisSuccession",
             "&& !n.file.awaitsRewrite()",
