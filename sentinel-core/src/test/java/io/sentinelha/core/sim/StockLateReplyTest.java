@@ -1,9 +1,7 @@
 package io.sentinelha.core.sim;
 
-import static io.sentinelha.core.sim.SimulationRun.MASTER;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.model.NodeSnapshot;
 import io.sentinelha.core.sim.SimulatedDataServer.StartupData;
 import java.util.Optional;
@@ -119,41 +117,5 @@ final class StockLateReplyTest {
 
     first.refusesInfo = false;
     group.assertRecovers();
-  }
-
-  @Test
-  void theMasterAloneIsNoQuorum() {
-    confirmWriteOnUncommittedMaster();
-    world.run(DOWN_AFTER + 10_000);
-
-    group.assertRecovers();
-  }
-
-  @Test
-  void aMasterThatEndsAtAPromotionDoesNotOutrankThePromotedServer() {
-    confirmWriteOnUncommittedMaster();
-    first.setPriority(0);
-    world.supervisors().forEach(s -> world.network.restore(s, first));
-    world.run(DOWN_AFTER + 10_000);
-
-    first.setPriority(100);
-    group.assertRecovers();
-  }
-
-  /** The third server misses both switchovers, so it still names the first as its master. */
-  private void confirmWriteOnUncommittedMaster() {
-    SimulatedSupervisor leader = world.supervisor(1);
-    world.supervisors().forEach(s -> world.network.cut(s, third));
-    world.run(DOWN_AFTER + 5_000);
-    group.switchOver(Optional.of(second));
-    group.writes.writeUntilAcknowledged(second);
-    world.run(15_000);
-
-    leader.ask(
-        id -> new Event.Switchover(id, MASTER, Optional.of(first.address), 10_000), reply -> {});
-    world.runUntil("the first server is promoted again", first::isMaster, 10_000);
-    leader.kill();
-    world.supervisors().forEach(s -> world.network.cut(s, first));
-    group.writes.writeUntilAcknowledged(first);
   }
 }

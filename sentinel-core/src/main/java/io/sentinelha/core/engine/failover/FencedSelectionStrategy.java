@@ -141,6 +141,16 @@ final class FencedSelectionStrategy extends RedisSelectionStrategy {
       }
       return;
     }
+    UnfencedReplicas unfenced = new UnfencedReplicas(master, fences.answering());
+    if (unfenced.couldConfirmFor(target)) {
+      new FailoverAbort(ctx, master)
+          .abortAsUnsafe(
+              RedisQuorum.listed(ctx, unfenced.thatMayName(target))
+                  + " does not answer, and may still replicate from "
+                  + ctx.announced(target.address)
+                  + ": bring it back, or remove it with 'sentinel remove-replica' if it is gone");
+      return;
+    }
     List<DataNode> servers = toFenceFor(target);
     RedisQuorum quorum = fence(servers, stage);
     if (quorum.allows(target)) {

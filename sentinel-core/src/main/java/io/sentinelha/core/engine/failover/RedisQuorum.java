@@ -23,14 +23,15 @@ record RedisQuorum(MonitoredMaster master, List<DataNode> stopped) {
 
   /** Whether this server has every confirmed write that still exists. */
   boolean allows(DataNode candidate) {
-    if (!stopped.contains(candidate) || !knowsServers()) {
+    if (!stopped.contains(candidate)
+        || !knowsServers()
+        || new UnfencedReplicas(master, stopped).couldConfirmFor(candidate)) {
       return false;
     }
     RedisRanks ranks = new RedisRanks(master);
     List<DataNode> witnesses = witnesses();
     List<DataNode> covered =
         witnesses.stream().filter(other -> ranks.covers(candidate, other)).toList();
-    // The master alone is no quorum: a replica that missed its fence may follow a promoted server.
     if (covered.size() >= needed(master)) {
       return true;
     }
@@ -114,7 +115,7 @@ record RedisQuorum(MonitoredMaster master, List<DataNode> stopped) {
             : " (not seen to catch up since starting: " + listed(ctx, restarted) + ")");
   }
 
-  private static String listed(EngineContext ctx, List<DataNode> nodes) {
+  static String listed(EngineContext ctx, List<DataNode> nodes) {
     return nodes.stream()
         .map(n -> ctx.announced(n.address).toString())
         .collect(Collectors.joining(" and "));

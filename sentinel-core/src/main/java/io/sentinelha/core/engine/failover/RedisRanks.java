@@ -90,7 +90,7 @@ record RedisRanks(MonitoredMaster master) {
         .toList();
   }
 
-  /** If the master is certain, no leader has attached a replica to another server since. */
+  /** If the master is certain, no other server has confirmed a write since it was promoted. */
   private boolean isFurtherInMastersHistory(DataNode one, DataNode other) {
     if (!MasterTrust.isCertain(master)) {
       return false;
@@ -117,15 +117,9 @@ record RedisRanks(MonitoredMaster master) {
     return master.topology.hasLostData() && node.data().hasIdOf(master.node().data());
   }
 
-  /**
-   * A server that was promoted since can have confirmed writes through a replica that missed its
-   * fence. The master was then in the quorum, so its history ends at that promotion.
-   */
   private boolean isFurtherIn(NodeData history, DataNode one, DataNode other) {
-    NodeData data = other.data();
-    long reached = data.progressIn(history).orElseGet(() -> mostConfirmed(data, history));
-    boolean wasPromotedSince = data.hasForked() && hasUnknownId(data, history);
-    return wasPromotedSince ? progress(one, history) > reached : progress(one, history) >= reached;
+    return progress(one, history)
+        >= other.data().progressIn(history).orElseGet(() -> mostConfirmed(other.data(), history));
   }
 
   /**
@@ -142,13 +136,10 @@ record RedisRanks(MonitoredMaster master) {
   private boolean mayHaveLaterHistory(DataNode node, NodeData history, long seenAt) {
     long linkedUntil = node.info().linkedUntil();
     return (node == master.node() || (linkedUntil != EngineTime.NEVER && linkedUntil >= seenAt))
-        && hasUnknownId(node.data(), history);
-  }
-
-  private boolean hasUnknownId(NodeData data, NodeData history) {
-    return data.history()
-        .filter(own -> !history.hasId(own.id()) && !idsUpTo(history).contains(own.id()))
-        .isPresent();
+        && node.data()
+            .history()
+            .filter(own -> !history.hasId(own.id()) && !idsUpTo(history).contains(own.id()))
+            .isPresent();
   }
 
   /** The replication IDs of this master and of its predecessors. */

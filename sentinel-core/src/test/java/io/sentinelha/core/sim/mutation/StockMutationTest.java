@@ -196,11 +196,12 @@ final class StockMutationTest {
             "true",
             "StockPromotionTest#aPromotionThatWasNotCommittedDoesNotMakeAReplicaAPredecessor"),
         mutation(
-            "a promoted server confirms nothing before its commit",
-            "engine.failover.RedisRanks",
-            "progress(one, history) > reached",
-            "progress(one, history) >= reached",
-            "StockLateReplyTest#aMasterThatEndsAtAPromotionDoesNotOutrankThePromotedServer"),
+            "an unfenced replica names no candidate",
+            "engine.failover.UnfencedReplicas",
+            "candidate != master.node()",
+            "false",
+            "StockUncommittedTest#aReplicaThatMissedASwitchoverConfirmsNothingForItsFormerMaster",
+            false),
         mutation(
             "any answer confirms a fence",
             "engine.failover.RedisFences",
