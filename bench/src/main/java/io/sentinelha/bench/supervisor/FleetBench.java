@@ -108,7 +108,7 @@ public final class FleetBench implements Callable<Integer> {
       }
     }
     for (int i = 1; i < all.size(); i++) {
-      Report.heading(groupCount + " groups", contenders.get(i).label());
+      Report.heading(groupCount + " groups", contenders.get(0).label(), contenders.get(i).label());
       for (String name : all.get(0).byName.keySet()) {
         if (all.get(i).byName.containsKey(name)) {
           Report.compare(name, all.get(0).median(name), all.get(i).median(name));

@@ -102,7 +102,7 @@ public final class MassFailoverBench implements Callable<Integer> {
             (contender, n) -> measure(contender, directory.resolve(contender.label() + n)));
     for (int i = 1; i < all.size(); i++) {
       Series<Round> first = all.get(0);
-      Report.heading(groupCount + " groups", contenders.get(i).label());
+      Report.heading(groupCount + " groups", contenders.get(0).label(), contenders.get(i).label());
       Report.compare("median group writes, s", first, all.get(i), r -> r.outage.median());
       Report.compare("last group writes, s", first, all.get(i), r -> r.outage.max());
       Report.compare("idle share of a core, %", first, all.get(i), Round::idlePercent);

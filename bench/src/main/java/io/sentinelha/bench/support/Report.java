@@ -20,7 +20,11 @@ public final class Report {
 
   /** Begins a table that compares Sentinel HA with one peer. */
   public static void heading(String title, String peer) {
-    printf("%n%-28s %12s %15s %7s%n", title, "ours", peer, "ratio");
+    heading(title, "ours", peer);
+  }
+
+  public static void heading(String title, String first, String peer) {
+    printf("%n%-28s %12s %15s %7s%n", title, first, peer, "ratio");
   }
 
   public static void compare(String what, double ours, double peer) {
