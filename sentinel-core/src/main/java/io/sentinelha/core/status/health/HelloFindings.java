@@ -48,7 +48,8 @@ public final class HelloFindings {
             "accepts unsigned hellos, so any login that may publish on a data node can steer it",
             auth.signs()
                 ? "once every supervisor has the secret, delete 'sentinel hello-auth optional',"
-                    + " and restart one at a time"
+                    + " and restart one at a time."
+                    + " After init, use its --replace-hello-secret finish instead"
                 : "add the same random 'sentinel hello-secret' and 'sentinel hello-auth optional'"
                     + " to every supervisor, and restart one at a time; then do so without the"
                     + " second line. After init, use its --replace-hello-secret."

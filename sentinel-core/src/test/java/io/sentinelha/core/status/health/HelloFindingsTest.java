@@ -27,6 +27,13 @@ final class HelloFindingsTest {
   }
 
   @Test
+  void theAdviceForTheLastStepNamesTheCommandOfInit() {
+    Finding advice = HelloFindings.advice(new HelloAuth(SECRETS, false), view, true).orElseThrow();
+
+    assertThat(advice.remedy()).contains("--replace-hello-secret finish");
+  }
+
+  @Test
   void aGroupWithoutLoginsGetsNone() {
     assertThat(HelloFindings.advice(HelloAuth.OFF, view, false)).isEmpty();
   }
