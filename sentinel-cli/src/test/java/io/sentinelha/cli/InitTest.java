@@ -79,6 +79,7 @@ final class InitTest {
     String out = succeed("--write-safety lossless");
 
     assertThat(out)
+        .contains("on one machine at a time")
         .containsSubsequence(
             "c.test/install.sh", "appendonly yes", "mymaster write-safety lossless");
     assertThat(succeed("--write-safety lossless")).isEqualTo(out);

@@ -70,7 +70,10 @@ record NextSteps(
     }
     if (!machines.isEmpty()) {
       String packages = plan.isBundled() ? "package" : "packages " + plan.server() + "-server and";
-      out.println("\nEach machine needs the " + packages + " sentinel-ha. Install the files:\n");
+      out.println(
+          hasNewLevel
+              ? "\nInstall the files, on one machine at a time:\n"
+              : "\nEach machine needs the " + packages + " sentinel-ha. Install the files:\n");
       machineCommands().forEach(command -> out.println("  " + command));
     }
     out.println(
