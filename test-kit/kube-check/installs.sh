@@ -46,6 +46,13 @@ upgrade() {
     passed "restored a backup from before the upgrade and one from after it, and set no maxmemory"
 }
 
+# The manual's steps in "Back to 1.3.0", and then a failover under that release.
+rollback() {
+  [ "$level" = guarded ] || { echo "This scenario needs the level guarded." && return 1; }
+  install_released 1.3.0 && under_writes planned replace_chart &&
+    under_writes planned helm rollback cache 1 && under_writes failure kill_master
+}
+
 secured() {
   install "$chart" --set "$safety,tls.enabled=true,tls.existingSecret=cache-tls,$news" \
     --set networkPolicy.enabled=true,sentinel.cluster.enabled=true && switchover

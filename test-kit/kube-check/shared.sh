@@ -67,10 +67,14 @@ upgrade_both() {
     namespace=$platform await_pods && helm upgrade cache "$chart" --reuse-values --set sentinel.image.tag=local
 }
 
+roll_back_both() {
+  helm rollback cache && await_pods && namespace=$platform helm rollback shared && namespace=$platform await_pods
+}
+
 install_both() { provide_supervisors && create_tenant && group install && await_pods; }
 
 upgrade_shared() {
   remove_releases && provide_released 1.3.0 &&
     chart=$KUBE_STATE/released-1.3.0/$chart values=$values,sentinel.image.tag=1.3.0 install_both &&
-    under_writes planned upgrade_both
+    under_writes planned upgrade_both && under_writes planned roll_back_both
 }
