@@ -107,10 +107,14 @@ final class SimulatedLink extends SimulatedHost {
         source.supervisors.stream().filter(this::reaches).map(source::publishedBy).toList();
     String runId = named.map(SimulatedDataServer::runId).orElse("");
     List<SourceServer> found = new ArrayList<>();
+    named.ifPresent(this::notifySurveyed);
     named.filter(s -> reaches(s) && s.isMaster()).ifPresent(s -> found.add(describe(s)));
     world.scheduler.in(
         REPLICA_POLL_DELAY_MILLIS,
         () -> {
+          source.servers().stream()
+              .filter(s -> !named.equals(Optional.of(s)))
+              .forEach(this::notifySurveyed);
           source.servers().stream()
               .filter(s -> !named.equals(Optional.of(s)) && reaches(s) && !s.isMaster())
               .forEach(s -> found.add(describe(s)));
@@ -125,6 +129,10 @@ final class SimulatedLink extends SimulatedHost {
           leaveUnfitServers();
           reportSuccessors();
         });
+  }
+
+  private void notifySurveyed(SimulatedDataServer server) {
+    world.observers().forEach(observer -> observer.surveyed(server));
   }
 
   private void reportSuccessors() {

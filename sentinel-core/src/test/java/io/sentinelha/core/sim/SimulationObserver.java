@@ -60,6 +60,9 @@ public interface SimulationObserver {
   /** A standby's link has chosen this server of the source. */
   default void linked(SimulatedDataServer server) {}
 
+  /** A standby's link reads the state of this server of its source. */
+  default void surveyed(SimulatedDataServer server) {}
+
   /** A server has accepted a write. */
   default void accepted(int write, SimulatedDataServer by) {}
 

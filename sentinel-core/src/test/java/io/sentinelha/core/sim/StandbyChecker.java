@@ -140,12 +140,21 @@ public final class StandbyChecker implements SimulationObserver {
     unguardedAt =
         hasGuard(source.master()) && link.isRunning() && consenting >= 2 ? unguardedAt : now;
     require(now - uncountedAt < POLLING_MILLIS, APART, "the link satisfies the source's guard");
-    boolean hasReplica =
-        source.isHealthy()
-            && source.servers().stream()
-                .allMatch(s -> s.isRunning() && !world.network.isCut(link, s));
-    lackedReplicaAt = hasReplica && link.isRunning() && consenting >= 2 ? lackedReplicaAt : now;
+    lackedReplicaAt = hasReplica() && link.isRunning() && consenting >= 2 ? lackedReplicaAt : now;
     record(standby.master());
+  }
+
+  /** The link can see a state that begins and ends between two checks. */
+  @Override
+  public void surveyed(SimulatedDataServer server) {
+    long now = world.scheduler.now();
+    unguardedAt = hasGuard(source.master()) ? unguardedAt : now;
+    lackedReplicaAt = hasReplica() ? lackedReplicaAt : now;
+  }
+
+  private boolean hasReplica() {
+    return source.isHealthy()
+        && source.servers().stream().allMatch(s -> s.isRunning() && !world.network.isCut(link, s));
   }
 
   /** An unguarded master still counts the link among its replicas, and has to fork for it. */

@@ -12,6 +12,7 @@ import io.sentinelha.quorum.standby.LinkStatus;
 import io.sentinelha.quorum.standby.SyncVerdict.Refused;
 import io.sentinelha.testkit.Slow;
 import io.sentinelha.testkit.Soak;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
@@ -68,6 +69,40 @@ final class StandbyScenarioTest {
 
       assertThat(idle.standby.master().data().keys()).isPositive().isEqualTo(keys);
     }
+  }
+
+  /** The survey then has the master's former data, and no replica that is ready. */
+  @Test
+  void aSourceThatRestartsEmptyDuringASurveyErasesNothing() {
+    // The replicas are ready again before the checker's next sample.
+    world.configureReplication(6_000, 1, 1_000);
+    world.run(6_000);
+    long keys = standby.master().data().keys();
+    SimulatedDataServer master = source.master();
+    List<SimulatedDataServer> used = new ArrayList<>();
+    world.observe(
+        new SimulationObserver() {
+          private boolean hasRestarted;
+
+          @Override
+          public void surveyed(SimulatedDataServer server) {
+            if (server != master && !hasRestarted) {
+              hasRestarted = true;
+              source.servers().forEach(SimulatedHost::kill);
+              source.servers().forEach(any -> any.restart(StartupData.EMPTY));
+            }
+          }
+
+          @Override
+          public void linked(SimulatedDataServer server) {
+            used.add(server);
+          }
+        });
+
+    sites.await("the refusal", sites::isDiverged);
+
+    assertThat(used).containsExactly(master);
+    assertThat(standby.servers()).allMatch(server -> server.data().keys() >= keys);
   }
 
   /** Under its new replication ID, the head's offset says nothing about the source's history. */
