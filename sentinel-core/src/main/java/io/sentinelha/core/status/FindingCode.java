@@ -178,7 +178,7 @@ public enum FindingCode {
   STANDBY_LOGIN(
       Section.STANDBY,
       "A link's new connections to the source fail, as after a change of its password.",
-      "Correct the `source-*` logins or certificates in each proxy, and reload it."),
+      "Correct the `source-*` logins or certificates in each proxy, and reload it. If the source has lost the link's user, add it again."),
   STANDBY_FULL_SYNC(
       Section.STANDBY,
       "Full syncs keep failing, or no server of the source could send a true copy.",

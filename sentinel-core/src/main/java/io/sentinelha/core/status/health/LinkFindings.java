@@ -114,7 +114,7 @@ record LinkFindings(MasterFacts facts, PrimaryView master, StandbyDetails detail
             why ->
                 FindingCode.STANDBY_LOGIN.warning(
                     "a link's new connections to the source fail: " + why,
-                    "correct that in each proxy, and reload it. Otherwise the standby can stop following at the source's next restart or failover"));
+                    "correct that in each proxy and reload it, or add the link's user again if the source has lost it. Otherwise the standby can stop following at the source's next restart or failover"));
   }
 
   /** While the link waits for this reason, standby-link-down has it. */
