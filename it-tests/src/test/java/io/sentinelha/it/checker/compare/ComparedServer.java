@@ -4,7 +4,6 @@ import io.sentinelha.group.Await;
 import io.sentinelha.group.ScratchDirectory;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.checker.compare.ComparedScenario.Persistence;
-import io.sentinelha.it.checker.compare.ComparedScenario.Workload;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -58,7 +57,10 @@ final class ComparedServer {
     return process.isAlive() && !isHung;
   }
 
-  /** Whether the files that it last started from lacked writes that it had before. */
+  /**
+   * Whether the files that it last started from lacked a part of its replication stream. Offsets do
+   * not show whether that part had writes, or only pings and hellos.
+   */
   boolean hasLostData() {
     return hasLostData;
   }
@@ -76,7 +78,7 @@ final class ComparedServer {
   void kill() {
     if (process.isAlive()) {
       process.close();
-      hasLostData = persistence() == Persistence.RDB && scenario.workload() != Workload.NO_WRITES;
+      hasLostData = persistence() == Persistence.RDB;
     }
     isHung = false;
   }
