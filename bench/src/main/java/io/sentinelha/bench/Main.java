@@ -1,5 +1,6 @@
 package io.sentinelha.bench;
 
+import io.sentinelha.bench.proxy.LosslessBench;
 import io.sentinelha.bench.proxy.ProxyBench;
 import io.sentinelha.bench.server.FullSyncBench;
 import io.sentinelha.bench.server.MemoryBench;
@@ -50,6 +51,7 @@ import picocli.CommandLine.Command;
       FullSyncBench.class,
       RecoveryBench.class,
       ProxyBench.class,
+      LosslessBench.class,
       TlsBench.class,
       SubscribersBench.class,
       CommandLine.HelpCommand.class

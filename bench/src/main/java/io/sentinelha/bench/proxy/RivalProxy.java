@@ -1,5 +1,6 @@
 package io.sentinelha.bench.proxy;
 
+import io.sentinelha.bench.support.Certificates;
 import io.sentinelha.group.Await;
 import io.sentinelha.group.Ports;
 import io.sentinelha.group.ServerProcess;
@@ -8,26 +9,40 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Starts the proxies to compare with, untuned, in front of one fixed server. */
-final class RivalProxy {
+public final class RivalProxy {
 
   private RivalProxy() {}
 
   static ServerProcess haproxy(Path directory, int server) throws IOException {
     int port = Ports.free(1).get(0);
-    String config =
-        """
-        listen redis
-          mode tcp
-          bind 127.0.0.1:%s
-          timeout connect 5s
-          timeout client 1m
-          timeout server 1m
-          server master 127.0.0.1:%s
-        """
-            .formatted(port, server);
+    String config = haproxyConfig(port, server, Optional.empty());
     return start("haproxy", List.of("-db", "-f"), config, directory, port);
+  }
+
+  /** With certificates, both sides use TLS. */
+  public static String haproxyConfig(int port, int server, Optional<Certificates> tls) {
+    return """
+    listen redis
+      mode tcp
+      bind 127.0.0.1:%s %s
+      timeout connect 5s
+      timeout client 1m
+      timeout server 1m
+      server master 127.0.0.1:%s %s
+    """
+        .formatted(
+            port,
+            tls.map(files -> tlsOptions(files, files.mutual())).orElse(""),
+            server,
+            tls.map(files -> tlsOptions(files, true)).orElse(""));
+  }
+
+  private static String tlsOptions(Certificates files, boolean verifies) {
+    return "ssl crt \"%s\" ca-file \"%s\" verify %s"
+        .formatted(files.bundle(), files.authority(), verifies ? "required" : "none");
   }
 
   static ServerProcess twemproxy(Path directory, int server) throws IOException {

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
 
 /** The results of one contender's rounds. */
 public record Series<R>(List<R> rounds) {
@@ -26,6 +27,18 @@ public record Series<R>(List<R> rounds) {
 
   public SummaryStatistics summary(ToDoubleFunction<R> figure) {
     return SummaryStatistics.of(rounds.stream().map(figure::applyAsDouble).toList());
+  }
+
+  /** Compares round with round, so that a drift of the machine cancels out. */
+  public double medianRatioTo(Series<R> other, ToDoubleFunction<R> figure) {
+    return SummaryStatistics.of(
+            IntStream.range(0, size())
+                .mapToObj(
+                    i ->
+                        figure.applyAsDouble(rounds.get(i))
+                            / figure.applyAsDouble(other.rounds.get(i)))
+                .toList())
+        .median();
   }
 
   public double median(ToDoubleFunction<R> figure) {

@@ -2,6 +2,8 @@ package io.sentinelha.bench.tls;
 
 import static io.sentinelha.bench.support.Report.printf;
 
+import io.sentinelha.bench.proxy.ProxiedGroup;
+import io.sentinelha.bench.support.Certificates;
 import io.sentinelha.bench.support.PeerProgram;
 import io.sentinelha.bench.support.PositiveIntConverter;
 import io.sentinelha.bench.support.RunDirectories;

@@ -2,6 +2,7 @@ package io.sentinelha.bench.tls;
 
 import static io.sentinelha.bench.support.Report.printf;
 
+import io.sentinelha.bench.support.Certificates;
 import io.sentinelha.bench.support.LoadGenerator;
 import io.sentinelha.bench.support.PeerProgram;
 import io.sentinelha.bench.support.PositiveIntConverter;

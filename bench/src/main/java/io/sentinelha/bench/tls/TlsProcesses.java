@@ -1,5 +1,7 @@
 package io.sentinelha.bench.tls;
 
+import io.sentinelha.bench.proxy.RivalProxy;
+import io.sentinelha.bench.support.Certificates;
 import io.sentinelha.group.Await;
 import io.sentinelha.group.Ports;
 import io.sentinelha.group.ServerProcess;
@@ -9,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Starts processes that use only TLS, and waits until they answer. */
 record TlsProcesses(Certificates certificates, Path directory) {
@@ -40,22 +43,7 @@ record TlsProcesses(Certificates certificates, Path directory) {
 
   ServerProcess haproxy(int master) throws IOException {
     int port = freePort();
-    String config =
-        """
-        listen redis
-          mode tcp
-          bind 127.0.0.1:%1$s ssl crt "%3$s" ca-file "%4$s" verify %5$s
-          timeout connect 5s
-          timeout client 1m
-          timeout server 1m
-          server master 127.0.0.1:%2$s ssl crt "%3$s" ca-file "%4$s" verify required
-        """
-            .formatted(
-                port,
-                master,
-                certificates.bundle(),
-                certificates.authority(),
-                certificates.mutual() ? "required" : "none");
+    String config = RivalProxy.haproxyConfig(port, master, Optional.of(certificates));
     return start(List.of("haproxy", "-db", "-f"), List.of(), config, port);
   }
 

@@ -1,5 +1,6 @@
 package io.sentinelha.bench.tls;
 
+import io.sentinelha.bench.proxy.ProxiedGroup;
 import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package io.sentinelha.bench.tls;
+package io.sentinelha.bench.support;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -18,9 +18,9 @@ import javax.net.ssl.TrustManagerFactory;
  *
  * @param mutual whether clients must present the certificate too
  */
-record Certificates(Path directory, boolean mutual) {
+public record Certificates(Path directory, boolean mutual) {
 
-  static Certificates create(Path directory, boolean mutual)
+  public static Certificates create(Path directory, boolean mutual)
       throws IOException, InterruptedException {
     Certificates files = new Certificates(directory, mutual);
     files.openssl("-subj /CN=ca -keyout ca.key -out ca.crt");
@@ -45,7 +45,7 @@ record Certificates(Path directory, boolean mutual) {
     }
   }
 
-  Path authority() {
+  public Path authority() {
     return directory.resolve("ca.crt");
   }
 
@@ -58,12 +58,12 @@ record Certificates(Path directory, boolean mutual) {
   }
 
   /** The certificate and its key in one file, for HAProxy. */
-  Path bundle() {
+  public Path bundle() {
     return directory.resolve("node.pem");
   }
 
   /** The lines of a configuration file that has TLS everywhere. */
-  String directives(int port) {
+  public String directives(int port) {
     return """
     bind 127.0.0.1
     port 0
@@ -78,7 +78,7 @@ record Certificates(Path directory, boolean mutual) {
   }
 
   /** For clients in this process, which present no certificate. */
-  SSLContext clientContext() throws IOException {
+  public SSLContext clientContext() throws IOException {
     try (InputStream in = Files.newInputStream(authority())) {
       KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
       store.load(null, null);
@@ -95,7 +95,7 @@ record Certificates(Path directory, boolean mutual) {
   }
 
   /** The options of redis-cli and redis-benchmark. */
-  List<String> clientOptions() {
+  public List<String> clientOptions() {
     List<String> options = new ArrayList<>(List.of("--tls", "--cacert", authority().toString()));
     if (mutual) {
       options.addAll(List.of("--cert", certificate().toString(), "--key", key().toString()));
