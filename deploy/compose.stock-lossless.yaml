@@ -2,7 +2,7 @@
 #
 #   docker compose -f deploy/compose.yaml -f deploy/compose.stock-lossless.yaml up -d
 #
-# Only writes through the proxy are lossless; docs/durability.md has the other exceptions. For Valkey,
+# Only writes through the proxy are lossless; docs/lossless-redis.md has the other exceptions. For Valkey,
 # set REDIS_IMAGE=valkey/valkey:9. Start from a new project, or run "down --volumes" first: the
 # supervisors of an existing cluster keep their settings.
 #

@@ -9,18 +9,18 @@ from mkdocs.structure.files import File, InclusionLevel
 
 ROOT = Path(__file__).resolve().parent.parent
 PAGES = ["*.md", "docs/*.md", "deploy/README.md", "deploy/helm/*/README.md", "examples/README.md"]
+INDEX = "docs/README.md"
 IMAGES = "docs/images/*"
 NOT_SEARCHED = "---\nsearch:\n  exclude: true\n---\n"
 LINK = re.compile(r"\]\((?![a-z]+:|#)([^)#]+)")
 
 
 def on_config(config):
-    """The navigation is the README's table of pages, so that the two cannot differ."""
-    table = read("README.md").split("## Documentation")[1]
-    config.nav = [{"Overview": "README.md"}]
-    for section, cell in re.findall(r"(?m)^\| (\w[^|]*) \| (\[.*) \|$", table):
+    """The navigation comes from the index's tables, so that the two cannot differ."""
+    config.nav = [{"Overview": "README.md"}, {"All pages": INDEX}]
+    for section, cell in re.findall(r"(?m)^\| (\w[^|]*) \| (\[.*) \|$", read(INDEX)):
         links = re.findall(r"\[([^]]+)]\(([^)]+)\)", cell)
-        config.nav.append({section: [{title: path} for title, path in links]})
+        config.nav.append({section: [{title: resolve(INDEX, path)} for title, path in links]})
 
 
 def on_files(files, config):

@@ -37,7 +37,7 @@ final class ManualLinksTest {
       brokenLinks(page).forEach(link -> broken.add(page + ": " + link));
     }
 
-    assertThat(pages).contains(ROOT.resolve("docs/concepts.md"));
+    assertThat(pages).contains(ROOT.resolve("docs/failover.md"));
     assertThat(broken).isEmpty();
   }
 

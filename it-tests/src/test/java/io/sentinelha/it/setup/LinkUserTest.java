@@ -82,7 +82,7 @@ final class LinkUserTest {
 
   /** Checks that the login in a link's file works, and has exactly the rights of the manual. */
   static void assertLinkUser(RespClient admin, String label, Path link) throws IOException {
-    Path manual = CheckedCommand.ROOT.resolve("docs/standby-reference.md");
+    Path manual = CheckedCommand.ROOT.resolve("docs/proxy-reference.md");
     String prefix = label.equals("servers:") ? "source-" : "source-sentinel-";
     String user = value(link, prefix + "user ");
     String definition =

@@ -134,7 +134,7 @@ final class MovingInTest {
 
   private static String documentedUser(String label) throws IOException {
     String rights =
-        Files.readAllLines(CheckedCommand.ROOT.resolve("docs/standby-reference.md")).stream()
+        Files.readAllLines(CheckedCommand.ROOT.resolve("docs/proxy-reference.md")).stream()
             .map(String::strip)
             .filter(line -> line.startsWith(label))
             .findFirst()

@@ -190,7 +190,7 @@ final class PlanOptions {
     }
     if (all.size() < saved.confirmations() + 2) {
       throw usageError(
-          "each write needs %s replicas, so every restart would stop the writes of %s machines: add the replacement with --hosts, or first follow 'Change the number of confirmations' in docs/durability-reference.md"
+          "each write needs %s replicas, so every restart would stop the writes of %s machines: add the replacement with --hosts, or first follow 'Change the number of confirmations' in docs/lossless-redis.md"
               .formatted(saved.confirmations(), all.size()));
     }
     return checked(saved.with(level.orElse(saved.level()), all, names));

@@ -178,11 +178,11 @@ public enum FindingCode {
   STANDBY_INCOMPLETE(
       Section.STANDBY,
       "A node of the standby could not run a command of the source, so their data differs.",
-      "Make the nodes support the command, and [start a full sync](standby-reference.md#a-skipped-command)."),
+      "Make the nodes support the command, and [start a full sync](second-site.md#a-skipped-command)."),
   STANDBY_WRITABLE(
       Section.STANDBY,
       "A node of the standby would take writes, which the source never gets. This is only a note.",
-      "Set `replica-read-only yes`. If clients have written there, [start a full sync](standby-reference.md#a-writable-standby)."),
+      "Set `replica-read-only yes`. If clients have written there, [start a full sync](second-site.md#a-writable-standby)."),
   STANDBY_LOGIN(
       Section.STANDBY,
       "A link's new connections to the source fail, as after a change of its password.",
@@ -243,15 +243,15 @@ public enum FindingCode {
   SETTING_DRIFT(
       Section.NODE,
       "A replica's settings differ from the master's.",
-      "Run `sentinel copy-config`, or [accept the difference](settings.md#accept-a-difference)."),
+      "Run `sentinel copy-config`, or [accept the difference](operations.md#accept-a-difference)."),
   ACL_USERS(
       Section.NODE,
       "A replica's ACL users differ from the master's.",
-      "Run `sentinel copy-config`, or [accept the difference](settings.md#accept-a-difference)."),
+      "Run `sentinel copy-config`, or [accept the difference](operations.md#accept-a-difference)."),
   NOT_COMPARED(
       Section.NODE,
       "The nodes' settings and users could not be read. This is a note, unless a node refuses what the supervisor could read before.",
-      "Ask again. If a node refuses `CONFIG GET` or `ACL LIST`, [allow that or accept it](settings.md#nodes-that-hide-their-settings)."),
+      "Ask again. If a node refuses `CONFIG GET` or `ACL LIST`, [allow that or accept it](operations.md#nodes-that-hide-their-settings)."),
   LOGIN_MISSING(
       Section.NODE,
       "The master requires a password that its replicas or supervisors lack. Only their open connections still work.",
@@ -392,7 +392,7 @@ public enum FindingCode {
       "Connect them to a proxy."),
   LOSSLESS_UNVERIFIED(
       Section.SETUP,
-      "A note: a condition of the lossless guarantee [could not be checked](durability.md#check-that-it-is-in-effect).",
+      "A note: a condition of the lossless guarantee [could not be checked](lossless-redis.md#check-that-it-is-in-effect).",
       "Follow the note, or check that condition yourself."),
   LOSSLESS_OFF(
       Section.SETUP,
