@@ -33,7 +33,7 @@ public record NodeStart(
     return answer(/* hasLatestData= */ false);
   }
 
-  /** The answer for a node of which a {@link RollCall} may have shown that none has later data. */
+  /** The answer for a node of which a {@code RollCall} may have shown that none has later data. */
   public NodeAnswer answer(boolean hasLatestData) {
     if (startsWithoutRole()) {
       return NodeAnswer.of(Kind.UNASSIGNED);

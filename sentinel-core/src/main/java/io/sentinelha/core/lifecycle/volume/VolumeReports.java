@@ -1,4 +1,4 @@
-package io.sentinelha.core.lifecycle;
+package io.sentinelha.core.lifecycle.volume;
 
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,14 +1,15 @@
-package io.sentinelha.core.lifecycle;
+package io.sentinelha.core.lifecycle.volume;
 
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.RestoredGroup;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
-import io.sentinelha.core.lifecycle.VolumeReport.Note;
-import io.sentinelha.core.lifecycle.VolumeReport.NotedRole;
-import io.sentinelha.core.lifecycle.VolumeReport.Server;
-import io.sentinelha.core.lifecycle.VolumeReport.State;
+import io.sentinelha.core.lifecycle.NodeAddress;
+import io.sentinelha.core.lifecycle.volume.VolumeReport.Note;
+import io.sentinelha.core.lifecycle.volume.VolumeReport.NotedRole;
+import io.sentinelha.core.lifecycle.volume.VolumeReport.Server;
+import io.sentinelha.core.lifecycle.volume.VolumeReport.State;
 import io.sentinelha.core.whatif.Confirmations;
 import io.sentinelha.core.whatif.Responsiveness;
 import io.sentinelha.quorum.standby.GroupRole;

@@ -1,4 +1,4 @@
-package io.sentinelha.core.lifecycle;
+package io.sentinelha.core.lifecycle.volume;
 
 import io.sentinelha.quorum.standby.GroupRole;
 import io.sentinelha.quorum.standby.RoleRecord;

@@ -1,8 +1,8 @@
-package io.sentinelha.core.lifecycle;
+package io.sentinelha.core.lifecycle.volume;
 
-import io.sentinelha.core.lifecycle.VolumeReport.Note;
-import io.sentinelha.core.lifecycle.VolumeReport.NotedRole;
-import io.sentinelha.core.lifecycle.VolumeReport.Server;
+import io.sentinelha.core.lifecycle.volume.VolumeReport.Note;
+import io.sentinelha.core.lifecycle.volume.VolumeReport.NotedRole;
+import io.sentinelha.core.lifecycle.volume.VolumeReport.Server;
 import java.util.List;
 import java.util.Optional;
 

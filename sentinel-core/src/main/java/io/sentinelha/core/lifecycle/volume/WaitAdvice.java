@@ -1,9 +1,9 @@
-package io.sentinelha.core.lifecycle;
+package io.sentinelha.core.lifecycle.volume;
 
 import static java.util.stream.Collectors.joining;
 
-import io.sentinelha.core.lifecycle.RollCall.Wait;
-import io.sentinelha.core.lifecycle.VolumeReport.Server;
+import io.sentinelha.core.lifecycle.volume.RollCall.Wait;
+import io.sentinelha.core.lifecycle.volume.VolumeReport.Server;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

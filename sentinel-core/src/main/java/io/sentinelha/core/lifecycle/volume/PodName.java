@@ -1,4 +1,4 @@
-package io.sentinelha.core.lifecycle;
+package io.sentinelha.core.lifecycle.volume;
 
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.HostName;

@@ -1,4 +1,6 @@
-package io.sentinelha.core.lifecycle;
+package io.sentinelha.core.lifecycle.volume;
+
+import io.sentinelha.core.lifecycle.NodeAddress;
 
 /** The master that a majority of the supervisors has named in an epoch. */
 public record MasterRecord(long epoch, NodeAddress master) {}

@@ -1,10 +1,11 @@
-package io.sentinelha.core.lifecycle;
+package io.sentinelha.core.lifecycle.volume;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.machine.EngineFixture;
+import io.sentinelha.core.lifecycle.NodeAddress;
 import io.sentinelha.core.whatif.Confirmations;
 import java.util.List;
 import java.util.Optional;
