@@ -68,9 +68,7 @@ import picocli.CommandLine.ParseResult;
     versionProvider = Version.class,
     description = {
       "Keeps a Redis master available: supervisors monitor it, agree that it is down,"
-          + " promote a replica and give clients the new address.",
-      "",
-      "'sentinel FILE ...' is short for 'sentinel run FILE ...'."
+          + " promote a replica and give clients the new address."
     },
     synopsisHeading = "%nUsage: ",
     descriptionHeading = "%n",
@@ -98,7 +96,7 @@ import picocli.CommandLine.ParseResult;
       "  sentinel demo                          run a failover on this machine",
       "  sentinel init DIR --hosts A,B,C        write the files of a secured group",
       "  sentinel check-config sentinel.conf    validate a configuration file",
-      "  sentinel sentinel.conf                 run a supervisor",
+      "  sentinel sentinel.conf                 short for 'sentinel run sentinel.conf'",
       "  sentinel status -p 26379               show problems and their remedies",
       "  sentinel switchover mymaster           change the master without losing a write",
       "  sentinel master-addr mymaster          print the master's address",
@@ -226,6 +224,13 @@ final class Main implements Runnable {
   static CommandLine allCommands() {
     CommandLine line = new CommandLine(new Main());
     line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, CommandGroups::render);
+    // The examples are the footer, which would follow the long list of commands.
+    List<String> examples =
+        List.of(UsageMessageSpec.SECTION_KEY_FOOTER_HEADING, UsageMessageSpec.SECTION_KEY_FOOTER);
+    List<String> sections = new ArrayList<>(line.getHelpSectionKeys());
+    sections.removeAll(examples);
+    sections.addAll(sections.indexOf(UsageMessageSpec.SECTION_KEY_DESCRIPTION) + 1, examples);
+    line.getCommandSpec().usageMessage().sectionKeys(sections);
     return line;
   }
 

@@ -133,6 +133,12 @@ final class CommandLineTest {
     assertThat(outcome.out()).contains("Usage: sentinel");
   }
 
+  @Test
+  void theHelpBeginsWithItsExamples() {
+    assertThat(CliResult.of("--help").out())
+        .containsSubsequence("Usage: sentinel", "Examples:", "Options:", "Commands:");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"demo --servers nosuch", "demo --servers redis --server redis-server"})
   void theDemoRunsOnOneKindOfServer(String line) {
