@@ -1,7 +1,6 @@
 package io.sentinelha.core.engine.failover;
 
 import io.sentinelha.core.engine.EventName;
-import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.FailoverReason;
@@ -17,10 +16,8 @@ public record MasterReelection(EngineContext ctx, MonitoredMaster master) {
 
   public void start(Optional<FailoverReason.ModeRequest> mode) {
     master.events.publish(EventName.AFFIRM_MASTER);
-    new Candidacy(ctx, master)
-        .start(
-            new FailoverReason.Reelection(
-                ctx.now + Timings.UNATTENDED_SWITCH, Timings.UNATTENDED_SWITCH, mode));
+    long millis = master.electionTimer.reelectionMillis();
+    new Candidacy(ctx, master).start(new FailoverReason.Reelection(ctx.now + millis, millis, mode));
   }
 
   /** The attempt ends with a new configuration that names the same master. */

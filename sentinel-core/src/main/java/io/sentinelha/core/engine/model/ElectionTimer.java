@@ -98,6 +98,11 @@ public final class ElectionTimer {
     return Math.min(failoverTimeout, VIEW_CHANGE_MILLIS << Math.min(timeouts, 10));
   }
 
+  /** How long a re-election may take. It doubles, so that a slow one completes in the end. */
+  public long reelectionMillis() {
+    return Timings.backoff(Timings.UNATTENDED_SWITCH, failures + timeouts);
+  }
+
   public void timedOut() {
     timeouts++;
   }

@@ -59,6 +59,9 @@ public final class StockState {
   /** When the configuration last changed. An earlier INFO may be of another history. */
   public long configuredAt = EngineTime.NEVER;
 
+  /** The time from its vote to that configuration. */
+  public long attemptMillis;
+
   /** The same by {@link #tick}, if this supervisor has made it. */
   public long announcedAt;
 

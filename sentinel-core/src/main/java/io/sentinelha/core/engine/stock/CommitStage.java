@@ -45,7 +45,7 @@ record CommitStage(EngineContext ctx, MonitoredMaster master) {
     master.remember(
         master.stock.memory.withLeader(
             Optional.of(new StockMemory.Leader(epoch.value(), ctx.myId))));
-    master.stock.configuredAt = ctx.now;
+    new LeaderPace(ctx, master).configured();
     master.stock.announcedAt = master.stock.tick();
     master.peerStates().forEach(PeerState::forgetLastVote);
     new MasterTrust(ctx, master).vouch(true);
@@ -78,7 +78,8 @@ record CommitStage(EngineContext ctx, MonitoredMaster master) {
   }
 
   private boolean isLate(Committing stage) {
-    return ctx.isDue(stage.since() + Timings.UNATTENDED_SWITCH);
+    return ctx.isDue(
+        stage.since() + new LeaderPace(ctx, master).atLeast(Timings.UNATTENDED_SWITCH));
   }
 
   private boolean isLost(Committing stage) {

@@ -33,7 +33,7 @@ record Reelection(EngineContext ctx, MonitoredMaster master) {
     RetryBackoff retry = master.stock.changeRetry;
     boolean changesSet = new ReplicaSetProposals(ctx, master).needsElection();
     boolean isChangeDue =
-        changesSet && retry.isDue(ctx.now) && ctx.isDue(changedAt() + LEFT_BEHIND_MILLIS);
+        changesSet && retry.isDue(ctx.now) && ctx.isDue(changedAt() + leftBehindMillis());
     if (!changesSet && ctx.now > changedAt() + 2 * Timings.UNATTENDED_SWITCH) {
       retry.reset();
     }
@@ -115,7 +115,11 @@ record Reelection(EngineContext ctx, MonitoredMaster master) {
                         > Math.max(
                                 node.role.followsSince,
                                 Math.max(since, node.task.reconfigurationSentAt))
-                            + LEFT_BEHIND_MILLIS);
+                            + leftBehindMillis());
+  }
+
+  private long leftBehindMillis() {
+    return new LeaderPace(ctx, master).atLeast(LEFT_BEHIND_MILLIS);
   }
 
   private long changedAt() {

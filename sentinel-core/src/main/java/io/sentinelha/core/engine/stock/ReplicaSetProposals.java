@@ -27,7 +27,9 @@ record ReplicaSetProposals(EngineContext ctx, MonitoredMaster master) {
     boolean isUnfinished =
         sets().own().filter(saved -> !saved.isSettled()).isPresent()
             && master.stock.settling.isEmpty()
-            && ctx.isDue(master.stock.configuredAt + Timings.UNATTENDED_SWITCH)
+            && ctx.isDue(
+                master.stock.configuredAt
+                    + new LeaderPace(ctx, master).atLeast(Timings.UNATTENDED_SWITCH))
             && new InSyncReplicas(ctx, master).all().size() >= wanted.get().confirmations();
     return isUnfinished
         || (!isPresent(wanted.get()) && isWantedByMajority(wanted.get()))

@@ -37,7 +37,8 @@ record ReplicaSetSettling(EngineContext ctx, MonitoredMaster master) {
     if (proposal.isEmpty()
         || !master.configEpoch.equals(settling.epoch())
         || !node.link.isOpenSince(settling.since())
-        || ctx.isDue(settling.since() + Timings.UNATTENDED_SWITCH)) {
+        || ctx.isDue(
+            settling.since() + new LeaderPace(ctx, master).atLeast(Timings.UNATTENDED_SWITCH))) {
       master.stock.settling = Optional.empty(); // Another election completes the change.
       return;
     }

@@ -76,7 +76,7 @@ public record StockListener(EngineContext ctx, MonitoredMaster master) implement
 
   @Override
   public void configurationAdopted() {
-    master.stock.configuredAt = ctx.now;
+    new LeaderPace(ctx, master).configured();
   }
 
   @Override

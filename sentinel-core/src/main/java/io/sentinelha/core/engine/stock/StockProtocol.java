@@ -74,7 +74,8 @@ public final class StockProtocol extends ReplicaOfProtocol {
         && !master.votes.epoch().isAfter(master.configEpoch)
         && master.stock.configuredAt != EngineTime.NEVER
         && master.stock.masterSeenAt <= master.stock.configuredAt
-        && !ctx.isDue(master.stock.configuredAt + Timings.ROLE_SEEN);
+        && !ctx.isDue(
+            master.stock.configuredAt + new LeaderPace(ctx, master).atLeast(Timings.ROLE_SEEN));
   }
 
   @Override
@@ -116,7 +117,8 @@ public final class StockProtocol extends ReplicaOfProtocol {
   @Override
   public long voterTimeout() {
     long timeout = leaderTimeout();
-    return Math.min(timeout, 2 * master.electionTimer.viewChangeMillis(timeout));
+    return new LeaderPace(ctx, master)
+        .atLeast(Math.min(timeout, 2 * master.electionTimer.viewChangeMillis(timeout)));
   }
 
   @Override
