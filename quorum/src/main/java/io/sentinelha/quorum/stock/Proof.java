@@ -7,7 +7,8 @@ public enum Proof {
   COMPLETE_FILE("several servers have restarted, and it is the last master with a complete file"),
   ONLY_DATA("it has everything that is left on any server"),
   /** It shows nothing about the writes that had not reached the files. */
-  POWER_CUT("all members have restarted, and it has everything that the last master had saved");
+  POWER_CUT(
+      "all members have restarted, and it has everything that the last master had saved. Writes that were not saved are lost");
 
   private final String text;
 

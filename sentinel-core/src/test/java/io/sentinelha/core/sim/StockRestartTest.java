@@ -15,6 +15,7 @@ import io.sentinelha.core.sim.run.RunOutcome;
 import io.sentinelha.core.status.HealthReport;
 import io.sentinelha.core.status.report.StatusJson;
 import io.sentinelha.core.whatif.Confirmations;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -177,6 +178,21 @@ final class StockRestartTest {
 
     group.writes.writeUntilAcknowledged(first);
     group.writes.assertAllAreOn(first);
+  }
+
+  @Test
+  void aMasterThatGoesOnFromItsCompleteFileIsNotRecordedAsALoss() {
+    start("always");
+    world.servers().forEach(SimulatedHost::kill);
+    List.of(first, second).forEach(SimulatedHost::restart);
+    group.writes.writeUntilAcknowledged(first);
+    world.run(10_000);
+
+    assertThat(world.supervisors())
+        .flatExtracting(supervisor -> supervisor.failoverRecords)
+        .extracting(Account::cause)
+        .isNotEmpty()
+        .doesNotContain(Account.Cause.WENT_BACK);
   }
 
   @Test

@@ -37,6 +37,9 @@ final class RestartDataLoss {
 
   private long since = EngineTime.NEVER;
 
+  /** The last process of the master that had no role. Only a leader can have promoted it. */
+  private String runIdWithoutRole = "";
+
   RestartDataLoss(EngineContext ctx, MonitoredMaster master, LossPublisher publisher) {
     this.ctx = ctx;
     this.master = master;
@@ -64,6 +67,9 @@ final class RestartDataLoss {
 
   void infoReceived(DataNode node) {
     lossTracker.infoReceived(node);
+    if (node == master.node() && node.isFenced()) {
+      runIdWithoutRole = node.info().runId();
+    }
     if (before.isPresent() && isSettled(before.get())) {
       MasterProgress had = before.get();
       before = Optional.empty();
@@ -102,10 +108,19 @@ final class RestartDataLoss {
         && (isEmptied() || kept.isEmpty() || kept.getAsLong() < had.offset().orElse(0));
   }
 
+  /**
+   * In a lossless group, the record of the next election says whether writes were lost. For stock
+   * servers, a loss that the offsets show is recorded here too.
+   */
+  private boolean isJudgedByLeader(MasterProgress had) {
+    boolean wasElected = runIdWithoutRole.equals(master.node().info().runId());
+    return master.protocol().needsTerm()
+        || (master.settings().isLossless() && wasElected && kept(had).isEmpty());
+  }
+
   private void recordIfLost(MasterProgress had) {
-    // In a lossless group, the record of the next view change says whether writes were lost.
     // A standby's head fetches what it lacks from the source.
-    if (!lacks(had) || master.protocol().needsTerm() || master.mode.followsSource()) {
+    if (!lacks(had) || isJudgedByLeader(had) || master.mode.followsSource()) {
       return;
     }
     DataNode node = master.node();

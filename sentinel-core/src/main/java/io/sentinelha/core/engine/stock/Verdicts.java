@@ -115,6 +115,7 @@ record Verdicts(EngineContext ctx, MonitoredMaster master) {
   private String listed(List<String> servers, String separator) {
     return addresses(servers).stream()
         .map(Endpoint::toString)
+        .sorted()
         .collect(Collectors.joining(separator));
   }
 
