@@ -216,7 +216,11 @@ final class DryRun {
   /** Runs until the outcome is clear. */
   End run() {
     advanceTo(START); // Replays the last INFO of the unreachable nodes.
-    now = Math.max(START, downAfter - Math.min(LEAD_MILLIS, downAfter / 2));
+    // A save that ended only after the jump would look like a slow disk, and delay the election.
+    for (int steps = 0; steps < MAX_STEPS && !queue.isEmpty(); steps++) {
+      advanceTo(queue.element().moment);
+    }
+    now = Math.max(now, downAfter - Math.min(LEAD_MILLIS, downAfter / 2));
     connected = true;
     List.copyOf(deferredOpens).forEach(this::connect);
     long undecided = downAfter + DECIDED_WITHIN_MILLIS; // No election can succeed after this.

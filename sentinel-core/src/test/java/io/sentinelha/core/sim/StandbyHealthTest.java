@@ -136,6 +136,16 @@ final class StandbyHealthTest {
     assertThat(start(source)).isEqualTo(NodeAnswer.Kind.MASTER);
   }
 
+  /** The copy of a linked primary saves at its start, which must not look like a slow disk. */
+  @Test
+  void everySupervisorOfThePrimaryForecastsAFailover() {
+    world.run(11_000);
+
+    assertThat(source.supervisors)
+        .extracting(one -> WhatIf.of(one.view(), source.name, now()).orElseThrow().outcome())
+        .containsOnly(Forecast.Outcome.PROMOTION);
+  }
+
   @Test
   void anOutageOfTheSourceIsOneFindingAndBlocksNoDrain() {
     loseSource();
