@@ -208,6 +208,15 @@ final class InitTest {
   }
 
   @Test
+  void aNewMachineOfALinkedGroupComesWithTheStepForTheOtherSite() throws Exception {
+    succeed(PLAIN);
+    assertThat(init("--source old.test:6379").err()).doesNotContain("another site");
+
+    assertThat(init("--hosts d.test --master-host a.test").err())
+        .contains("another site", "--add-source-user");
+  }
+
+  @Test
   void aLinkHasOnlyTheLoginAndTheFilesOfTheLatestProfile() throws Exception {
     succeed(PLAIN);
     Path profile = group.resolveSibling("old.profile");

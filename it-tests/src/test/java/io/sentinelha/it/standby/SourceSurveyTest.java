@@ -124,6 +124,30 @@ final class SourceSurveyTest {
   }
 
   @Test
+  void aStandbyThatHasOutgrownItsLimitWarnsBeforeThePromotion() throws Exception {
+    Operator operator = start("outgrown", Product.REDIS_SERVER, 1);
+    operator.run("follow");
+    assertThat(operator.run("promote --dry-run")).contains("keeps").doesNotContain("evict");
+
+    setOnEveryNode(operator, "maxmemory 1mb");
+    Waits.until(
+        "status advises a limit for all nodes",
+        () ->
+            site.text(site.supervisors.get(0), "SENTINEL STATUS outgrown")
+                .contains("sentinel set-server outgrown maxmemory"));
+
+    setOnEveryNode(operator, "maxmemory-policy allkeys-lru");
+    Waits.until("the policy is seen", () -> !operator.group().status("evicted-bytes").equals("0"));
+    assertThat(operator.run("promote --dry-run")).contains("evict keys").doesNotContain("keeps");
+  }
+
+  private static void setOnEveryNode(Operator operator, String setting) throws IOException {
+    for (ServerProcess node : operator.group().nodes) {
+      assertThat(site.text(node, "CONFIG SET " + setting)).isEqualTo("OK");
+    }
+  }
+
+  @Test
   void redis6IsStoppedWithItsScriptsAndItsReplica() throws Exception {
     Operator operator =
         start(

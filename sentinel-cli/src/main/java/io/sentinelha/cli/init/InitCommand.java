@@ -188,6 +188,9 @@ public final class InitCommand implements Callable<Integer> {
         warnings.addAll(LinkOptions.warnings(directory));
       }
     }
+    if (directory.hasLink() && saved.filter(old -> !old.hosts().equals(plan.hosts())).isPresent()) {
+      warnings.add(LinkOptions.OTHER_SITE_REMINDER);
+    }
     if (hasAuthority) {
       authority.expiry(Instant.now()).ifPresent(warnings::add);
       if (authorityStep.isEmpty()) {

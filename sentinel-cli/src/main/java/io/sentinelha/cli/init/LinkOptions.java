@@ -32,6 +32,13 @@ final class LinkOptions {
   static final String PASSWORD = "source-password";
 
   private static final String ADD_USER = "--add-source-user";
+
+  /** A link finds new machines while it runs, but knows only those of its file after a restart. */
+  static final String OTHER_SITE_REMINDER =
+      "if another site has a link to this group, it needs the new addresses, and its user on the new machines. Once they run, repeat that site's 'sentinel init --source' with this group's present supervisors and "
+          + ADD_USER
+          + ", and install the result";
+
   private static final String COPY_LOGIN = "--copy-source-login";
 
   @Option(

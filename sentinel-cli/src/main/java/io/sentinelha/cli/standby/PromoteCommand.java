@@ -133,9 +133,13 @@ final class PromoteCommand extends ClientCommand {
     if (keys < 0) {
       return "";
     }
-    return "The promotion keeps "
-        + Amounts.keys(keys)
-        + (most > keys ? ", and the standby has had " + Amounts.keys(most) : "");
+    long evicted = Long.parseLong(status.fields().getOrDefault("evicted-bytes", "0"));
+    String count =
+        Amounts.keys(keys) + (most > keys ? ", and the standby has had " + Amounts.keys(most) : "");
+    return evicted == 0
+        ? "The promotion keeps " + count
+        : "The new master begins with %s. But the data exceeds maxmemory by %s, so it may evict keys at once. To keep them, raise that limit with 'sentinel set-server' before the promotion"
+            .formatted(count, Amounts.bytes(evicted));
   }
 
   private int report(String line, ModeStatus before) {

@@ -6,6 +6,7 @@ import io.sentinelha.core.engine.PromotedData;
 import io.sentinelha.core.engine.StandbyDetails;
 import io.sentinelha.core.engine.StandbyView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.core.info.NodeFacts;
 import io.sentinelha.quorum.standby.DiscardConsent;
 import io.sentinelha.quorum.standby.GroupRole;
 import io.sentinelha.quorum.standby.RoleRecord;
@@ -81,10 +82,22 @@ record StandbyCommands(
     fields.put("complete-ms", Long.toString(age));
     fields.put("promotion-keys", Long.toString(data.keys()));
     fields.put("most-keys", Long.toString(data.mostKeys()));
+    fields.put("evicted-bytes", Long.toString(evictedBytes(master)));
     fields.putAll(details.promotion().fields());
     fields.put("marks", StandbyMarks.format(details.memory()));
     standby.link().ifPresent(link -> fields.putAll(link.fields()));
     details.report(standby).forEach(fields::putIfAbsent);
     return fields;
+  }
+
+  /** A replica ignores its maxmemory. The most that one would evict once it is promoted. */
+  private static long evictedBytes(PrimaryView master) {
+    return master
+        .nodes()
+        .filter(node -> !node.isDown() && (node.isPrimary() || node.priority() != 0))
+        .map(node -> NodeFacts.of(node).memory())
+        .filter(memory -> memory.limit() > 0 && !memory.evictionPolicy().equals("noeviction"))
+        .mapToLong(memory -> memory.counted() - memory.limit())
+        .reduce(0, Math::max);
   }
 }

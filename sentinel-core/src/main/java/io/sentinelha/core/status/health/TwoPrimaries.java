@@ -64,7 +64,7 @@ final class TwoPrimaries {
     return switch (newer) {
       case THIS_SITE ->
           Remedy.of(
-              "move the applications to this group, and back up the other site. Then shut that down, or make it the standby. To end a drill instead, see the manual's second-site.md");
+              "if this is a drill, keep the applications at the other site, and end it as the manual's second-site.md says. Otherwise move them to this group, and back up the other site. Then shut that down, or make it the standby");
       case OTHER_SITE ->
           Remedy.of(
                   "if the other site runs a drill, end it there. Otherwise move the applications to it, back up this group, and replace this group's data: ")

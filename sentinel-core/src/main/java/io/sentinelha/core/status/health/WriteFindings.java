@@ -247,10 +247,16 @@ record WriteFindings(
         FindingCode.OUT_OF_MEMORY.critical(
             "the master refuses writes: it has reached maxmemory (%s of %s bytes), and %s evicts nothing%s"
                 .formatted(used, limit, policy, loss),
-            Remedy.of("delete keys or, if its machine has the memory, raise the limit")
-                .withCommand(
-                    commands.redis(
-                        node.address(), "CONFIG", "SET", "maxmemory", megabytes + "mb"))));
+            raiseLimit(megabytes + "mb")));
+  }
+
+  /** All nodes of a standby hold the source's data, and none can delete a key. */
+  private Remedy raiseLimit(String size) {
+    return master.standby().isStandby()
+        ? Remedy.of("if the machines have the memory, raise the limit")
+            .withCommand(commands.sentinel("set-server", "maxmemory", size))
+        : Remedy.of("delete keys or, if its machine has the memory, raise the limit")
+            .withCommand(commands.redis(node.address(), "CONFIG", "SET", "maxmemory", size));
   }
 
   private boolean canEvict(String policy) {
