@@ -2,9 +2,11 @@ package io.sentinelha.core.engine.stock;
 
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.context.EngineContext;
+import io.sentinelha.core.engine.failover.FailoverAbort;
 import io.sentinelha.core.engine.failover.Fencing;
 import io.sentinelha.core.engine.failover.RemovalHandler;
 import io.sentinelha.core.engine.model.DataNode;
@@ -122,7 +124,11 @@ public record StockListener(EngineContext ctx, MonitoredMaster master) implement
 
   @Override
   public void runStage(Failover stage) {
-    if (stage instanceof Failover.FencingServers fencing && fencing.isReelection()) {
+    if (stage instanceof Failover.FencingServers && Fencing.changesViews(master)) {
+      // The attempt began before any server had answered. Their protocol would not undo a fence.
+      new FailoverAbort(ctx, master)
+          .abort(EventName.ABORT_NOT_ELECTED, "the servers have turned out to be bundled servers");
+    } else if (stage instanceof Failover.FencingServers fencing && fencing.isReelection()) {
       new Reelection(ctx, master).run(fencing);
     } else if (stage instanceof Failover.FencingServers fencing) {
       new FenceStage(ctx, master).run(fencing);
