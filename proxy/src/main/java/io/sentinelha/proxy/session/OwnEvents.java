@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
  */
 final class OwnEvents {
 
-  private static final String EVENT = "(h?expired|evicted)";
+  private static final String EVENT = "([hs]?expired|evicted)";
 
   /** An event's name, which the details of a subkey notification may follow. */
   private static final String NAMED = EVENT + "(\\|.*)?";

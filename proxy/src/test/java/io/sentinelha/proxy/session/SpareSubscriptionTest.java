@@ -74,6 +74,7 @@ final class SpareSubscriptionTest {
         "message __keyevent@0__:expired k",
         "message __keyspace@0__:k\r\nk evicted",
         "pmessage * __keyevent@12__:hexpired k",
+        "pmessage * __keyevent@0__:sexpired k",
         "pmessage * __subkeyspace@0__:k hexpired|1:f"
       })
   void firstExpiryOfTheTargetEndsTheFormerMastersMessages(String event) {

@@ -32,6 +32,9 @@ final class RdbTypes {
   static final int STREAM_4 = 26;
   static final int STREAM_5 = 27;
   static final int ARRAY = 28;
+  static final int BITMAP = 33;
+  static final int SET_TIMED_LISTPACK = 34;
+  static final int SET_TIMED = 35;
   static final int PATH_HASH_OF_VALKEY = 23;
 
   static final int HASH_TEMPLATE = 0xf2;

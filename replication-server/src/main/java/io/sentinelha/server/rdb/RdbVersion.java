@@ -114,6 +114,12 @@ public record RdbVersion(int number) {
     if (!isValkey() && type == RdbTypes.HASH_TEMPLATE) { // Templates precede all keys.
       return Optional.of("a compact hash of Redis 8.10");
     }
+    if (!isValkey() && type == RdbTypes.BITMAP) {
+      return Optional.of("a compressed bitmap of Redis 8.12");
+    }
+    if (!isValkey() && (type == RdbTypes.SET_TIMED || type == RdbTypes.SET_TIMED_LISTPACK)) {
+      return Optional.of("a set with expiring members of Redis 8.12");
+    }
     return Optional.of("the type or opcode %d of RDB version %d".formatted(type, number));
   }
 
