@@ -17,6 +17,7 @@ import io.sentinelha.quorum.stock.Proof;
 import io.sentinelha.quorum.stock.Proofs;
 import io.sentinelha.quorum.stock.Server;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -115,7 +116,6 @@ record Verdicts(EngineContext ctx, MonitoredMaster master) {
   private String listed(List<String> servers, String separator) {
     return addresses(servers).stream()
         .map(Endpoint::toString)
-        .sorted()
         .collect(Collectors.joining(separator));
   }
 
@@ -123,6 +123,7 @@ record Verdicts(EngineContext ctx, MonitoredMaster master) {
     return servers.stream()
         .flatMap(name -> Endpoint.parse(name).stream())
         .map(ctx::announced)
+        .sorted(Comparator.comparing(Endpoint::toString))
         .toList();
   }
 }
