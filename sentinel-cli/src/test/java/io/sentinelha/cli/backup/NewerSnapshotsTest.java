@@ -18,7 +18,9 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** These files imitate those of Valkey 9.2 and Redis 8.10. No server has written them. */
+/**
+ * These files imitate those of Valkey 9.2, and of Redis 8.10 and 8.12. No server has written them.
+ */
 final class NewerSnapshotsTest {
 
   private static final String END = "\377" + "\0".repeat(8);
@@ -35,6 +37,9 @@ final class NewerSnapshotsTest {
     assertNotRestored("VALKEY081" + PATH_HASH, "contains a path hash");
     assertNotRestored("VALKEY081" + TEMPLATE, "contains the type or opcode 242");
     assertNotRestored("REDIS0015" + TEMPLATE, "contains a compact hash");
+    assertNotRestored("REDIS0017\041\1k\1v", "contains a compressed bitmap");
+    assertNotRestored("REDIS0017\042\1k\1v", "contains a set with expiring members");
+    assertNotRestored("REDIS0017\043\1k\1v", "contains a set with expiring members");
     assertNotRestored(COMPRESSED, "rdbcompression yes");
   }
 
