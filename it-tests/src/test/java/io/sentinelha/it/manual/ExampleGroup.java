@@ -1,7 +1,6 @@
 package io.sentinelha.it.manual;
 
 import io.sentinelha.group.ServerProcess;
-import io.sentinelha.it.Product;
 import io.sentinelha.it.Waits;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -9,8 +8,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Three machines, numbered from 1, each with a redis-server and a supervisor. The supervisors know
- * all members from the start, because they list them in the order of discovery.
+ * Three machines, numbered from 1, each with a server and a supervisor. The supervisors know all
+ * members from the start, because they list them in the order of discovery.
  */
 final class ExampleGroup {
 
@@ -27,7 +26,8 @@ final class ExampleGroup {
   private final List<ServerProcess> supervisors = new ArrayList<>();
 
   /** Starts the servers, with the master on machine 1. Each setting is for one server. */
-  ExampleGroup(ExampleNetwork network, String subnet, List<String> settings) throws IOException {
+  ExampleGroup(ExampleNetwork network, String subnet, List<String> program, List<String> settings)
+      throws IOException {
     this.network = network;
     this.subnet = subnet;
     for (int machine : MACHINES) {
@@ -35,11 +35,11 @@ final class ExampleGroup {
           "repl-diskless-sync-delay 0\n%s\n%s\n"
               .formatted(
                   machine == 1 ? "" : "replicaof " + host(1) + " 6379", settings.get(machine - 1));
-      servers.add(network.start(Product.REDIS_SERVER, host(machine), 6379, lines));
+      servers.add(network.start(program, host(machine), 6379, lines));
     }
   }
 
-  void startSupervisors(List<String> program, String settings) throws IOException {
+  void awaitReplicas() {
     for (int machine : List.of(2, 3)) {
       awaitReply(server(machine), "INFO replication", "master_link_status:up");
     }
@@ -52,6 +52,9 @@ final class ExampleGroup {
                     .filter(line -> line.contains("state=online"))
                     .count()
                 == 2);
+  }
+
+  void startSupervisors(List<String> program, String settings) throws IOException {
     for (int machine : MACHINES) {
       StringBuilder lines = new StringBuilder(settings);
       lines.insert(0, "sentinel monitor mymaster %s 6379 2\n".formatted(host(1)));
@@ -134,7 +137,7 @@ final class ExampleGroup {
     awaitReply(supervisor(machine), "SENTINEL DEBUG tilt-trigger 600000", "OK");
   }
 
-  private String host(int machine) {
+  String host(int machine) {
     return subnet + machine;
   }
 }

@@ -1,5 +1,6 @@
 package io.sentinelha.it.manual;
 
+import io.sentinelha.group.ScratchDirectory;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.CheckedCommand;
 import io.sentinelha.it.Cli;
@@ -51,6 +52,17 @@ final class ExampleNetwork implements AutoCloseable {
     ServerProcess process = ServerProcess.start(inside(command), directory, host, port);
     processes.add(process);
     return process;
+  }
+
+  /** Deletes what a stopped process has stored, except its configuration and its log. */
+  void eraseDisk(ServerProcess process) throws IOException {
+    Path directory = home.resolve(process.name() + "-" + process.port());
+    new ScratchDirectory(directory.resolve("appendonlydir")).close();
+    try (var files = Files.newDirectoryStream(directory, "{dump.rdb,replication.*}")) {
+      for (Path file : files) {
+        Files.delete(file);
+      }
+    }
   }
 
   /** Sends a command, whose arguments are separated by spaces, and returns the reply's lines. */

@@ -2,13 +2,11 @@ package io.sentinelha.it.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.it.Cli;
 import io.sentinelha.it.Product;
 import io.sentinelha.it.Waits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -16,7 +14,7 @@ import java.util.Map;
 final class Tour {
 
   /** The timeouts that "sentinel init" writes. */
-  private static final String TIMEOUTS =
+  static final String TIMEOUTS =
       """
       sentinel down-after-milliseconds mymaster 5000
       sentinel connection-refused-down-after-milliseconds mymaster 300
@@ -42,7 +40,7 @@ final class Tour {
   private static final int CRITICAL = 5;
   private static final int DEGRADED = 6;
 
-  private final Map<String, String> transcripts = new HashMap<>();
+  private final Terminal terminal;
   private final Path home;
   private final ExampleNetwork network;
   private final ExampleGroup group;
@@ -50,16 +48,19 @@ final class Tour {
   private Tour(Path home, ExampleNetwork network) throws IOException {
     this.home = home;
     this.network = network;
+    this.terminal = new Terminal(network, home, "10.0.0.");
     // Priorities decide the promotion, because the offsets of two current replicas are a race.
     String preferred = "appendonly yes\nreplica-priority 10";
     this.group =
-        new ExampleGroup(network, "10.0.0.", List.of(preferred, preferred, "appendonly yes"));
+        new ExampleGroup(
+            network,
+            "10.0.0.",
+            Product.REDIS_SERVER,
+            List.of(preferred, preferred, "appendonly yes"));
   }
 
   /** Returns each transcript by its name. */
   static Map<String, String> record(Path home) throws IOException, InterruptedException {
-    Files.writeString(
-        home.resolve("profile"), "supervisors 10.0.0.1:26379,10.0.0.2:26379,10.0.0.3:26379\n");
     try (ExampleNetwork network = new ExampleNetwork(home)) {
       Tour tour = new Tour(home, network);
       tour.prepareFiles();
@@ -69,12 +70,12 @@ final class Tour {
       tour.loseTheLastReplica();
       tour.moveTheMasterBack();
       tour.maintain();
-      return tour.transcripts;
+      return tour.terminal.transcripts;
     }
   }
 
   private void prepareFiles() throws IOException {
-    show("init", 0, "init orders --hosts 10.0.0.1,10.0.0.2,10.0.0.3");
+    terminal.show("init", 0, "init orders --hosts 10.0.0.1,10.0.0.2,10.0.0.3");
     Files.writeString(
         home.resolve("sentinel.conf"),
         """
@@ -82,32 +83,35 @@ final class Tour {
         sentinel monitor mymaster 10.0.0.1 6379 2
         sentinel down-after-miliseconds mymaster 5000
         """);
-    show("check-config", 1, "check-config sentinel.conf");
+    terminal.show("check-config", 1, "check-config sentinel.conf");
   }
 
   private void checkRedisSentinel() throws IOException {
-    ExampleGroup stock = new ExampleGroup(network, "10.0.1.", List.of("", "", ""));
+    ExampleGroup stock =
+        new ExampleGroup(network, "10.0.1.", Product.REDIS_SERVER, List.of("", "", ""));
     stock.awaitReply(stock.server(1), "SET greeting hello", "OK");
+    stock.awaitReplicas();
     stock.startSupervisors(Product.REDIS_SENTINEL, "");
     stock.awaitHealthy();
-    show("doctor-redis-sentinel", DEGRADED, "doctor -h 10.0.1.1");
+    terminal.show("doctor-redis-sentinel", DEGRADED, "doctor -h 10.0.1.1");
   }
 
   private void checkHealthyGroup() throws IOException {
+    group.awaitReplicas();
     group.startSupervisors(Product.SUPERVISOR, TIMEOUTS);
     group.awaitReply(group.server(1), "MSET cart:41 tea cart:42 milk cart:43 bread", "OK");
     group.awaitHealthy();
     for (int machine : List.of(1, 2, 3)) {
       group.warmUp(machine);
     }
-    run(0, "wait mymaster");
-    show("doctor", DEGRADED, "doctor");
-    show("set-server", 0, "set-server mymaster slowlog-max-len 1024");
-    show("set", 0, "set --all mymaster write-safety guarded");
+    terminal.run(0, "wait mymaster");
+    terminal.show("doctor", DEGRADED, "doctor");
+    terminal.show("set-server", 0, "set-server mymaster slowlog-max-len 1024");
+    terminal.show("set", 0, "set --all mymaster write-safety guarded");
     group.awaitReply(group.server(1), "CONFIG GET min-replicas-to-write", "1");
-    run(0, "wait mymaster");
-    show("status", 0, "status");
-    show("what-if", 0, "what-if");
+    terminal.run(0, "wait mymaster");
+    terminal.show("status", 0, "status");
+    terminal.show("what-if", 0, "what-if");
   }
 
   private void loseTheMaster() throws IOException, InterruptedException {
@@ -119,16 +123,16 @@ final class Tour {
     Waits.untilLogged(group.supervisor(2), "+switch-master");
     Waits.untilLogged(group.supervisor(3), "+switch-master");
     network.call(group.supervisor(3), "SENTINEL SET mymaster quorum 2");
-    transcripts.put("failover-log", annotated(group.supervisor(2).output()));
+    terminal.transcripts.put("failover-log", annotated(group.supervisor(2).output()));
 
     for (int machine : List.of(2, 3)) {
       group.awaitFields(machine, "SENTINELS", "flags", "sentinel", "s_down,sentinel,disconnected");
       group.awaitFields(machine, "REPLICAS", "flags", "slave", "s_down,slave,disconnected");
       group.warmUp(machine);
     }
-    show("explain", 0, "explain");
-    show("status-machine-down", CRITICAL, "status");
-    show("what-if-machine-down", CRITICAL, "what-if");
+    terminal.show("explain", 0, "explain");
+    terminal.show("status-machine-down", CRITICAL, "status");
+    terminal.show("what-if-machine-down", CRITICAL, "what-if");
   }
 
   private void loseTheLastReplica() throws IOException, InterruptedException {
@@ -137,7 +141,7 @@ final class Tour {
     for (int machine : List.of(2, 3)) {
       group.awaitFields(machine, "REPLICAS", "flags", down, down);
     }
-    show("status-no-replicas", CRITICAL, "status");
+    terminal.show("status-no-replicas", CRITICAL, "status");
   }
 
   private void moveTheMasterBack() throws IOException, InterruptedException {
@@ -147,33 +151,20 @@ final class Tour {
     group.awaitReply(group.supervisor(1), "SENTINEL GET-MASTER-ADDR-BY-NAME mymaster", "10.0.0.2");
     group.awaitHealthy();
     group.warmUp(1);
-    show("wait", 0, "wait mymaster");
+    terminal.show("wait", 0, "wait mymaster");
 
     network.call(group.server(2), "ACL SETUSER app on >secret ~* +@all");
-    show("switchover-refused", 1, "switchover mymaster --to 10.0.0.1:6379");
-    run(0, "copy-config mymaster");
-    show("switchover", 0, "switchover mymaster --to 10.0.0.1:6379");
+    terminal.show("switchover-refused", 1, "switchover mymaster --to 10.0.0.1:6379");
+    terminal.run(0, "copy-config mymaster");
+    terminal.show("switchover", 0, "switchover mymaster --to 10.0.0.1:6379");
   }
 
   private void maintain() throws IOException {
-    run(0, "wait mymaster");
-    run(0, "backup mymaster backup.rdb");
-    show("restore", 0, "restore mymaster backup.rdb --replace --yes");
-    show("pause", 0, "pause mymaster --for 15m --reason 'new switches in rack 4'");
-    show("pause", 0, "resume mymaster");
-  }
-
-  /** Runs a command, and appends it and its output to a transcript. */
-  private void show(String name, int status, String arguments) throws IOException {
-    String output = run(status, arguments).replace(home.toRealPath().toString(), "/home/ops");
-    transcripts.merge(name, "$ sentinel " + arguments + "\n" + output, String::concat);
-  }
-
-  private String run(int status, String arguments) throws IOException {
-    Cli.Outcome outcome = network.run(arguments);
-    String output = String.join("\n", outcome.out()) + "\n";
-    assertThat(outcome.status()).as("sentinel %s:%n%s", arguments, output).isEqualTo(status);
-    return output;
+    terminal.run(0, "wait mymaster");
+    terminal.run(0, "backup mymaster backup.rdb");
+    terminal.show("restore", 0, "restore mymaster backup.rdb --replace --yes");
+    terminal.show("pause", 0, "pause mymaster --for 15m --reason 'new switches in rack 4'");
+    terminal.show("pause", 0, "resume mymaster");
   }
 
   /** Takes the last line of each event, since a busy machine can need a second election. */

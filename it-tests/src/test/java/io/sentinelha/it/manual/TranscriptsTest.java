@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +34,8 @@ final class TranscriptsTest {
 
   @Test
   void thePagesShowWhatTheCommandsPrint(@TempDir Path home) throws Exception {
-    Map<String, String> recorded = Tour.record(home);
+    Map<String, String> recorded = new HashMap<>(Tour.record(home));
+    recorded.putAll(LosslessTour.record(home));
 
     for (Path page : pages()) {
       String text = Files.readString(page);
