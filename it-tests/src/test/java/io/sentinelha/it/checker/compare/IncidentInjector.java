@@ -247,6 +247,7 @@ final class IncidentInjector {
       supervisor.applyTemplate(group.hostOf(promoted), promoted.port);
     }
     promoteByHand(present, promoted);
+    promoted.isContested = hasRival(promoted);
     startSupervisors();
   }
 
