@@ -22,6 +22,7 @@
     <module>test-kit</module>
     <module>quorum</module>
     <module>resp</module>
+    <module>sentinel-engine</module>
     <module>sentinel-core</module>
     <module>metrics</module>
     <module>replication-server</module>
@@ -101,6 +102,11 @@
       <dependency>
         <groupId>io.sentinelha</groupId>
         <artifactId>resp</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.sentinelha</groupId>
+        <artifactId>sentinel-engine</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

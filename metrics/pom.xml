@@ -15,6 +15,10 @@
   <dependencies>
     <dependency>
       <groupId>io.sentinelha</groupId>
+      <artifactId>sentinel-engine</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.sentinelha</groupId>
       <artifactId>sentinel-core</artifactId>
     </dependency>
     <dependency>

@@ -23,6 +23,10 @@
     </dependency>
     <dependency>
       <groupId>io.sentinelha</groupId>
+      <artifactId>sentinel-engine</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.sentinelha</groupId>
       <artifactId>sentinel-core</artifactId>
     </dependency>
     <dependency>

@@ -10,7 +10,7 @@
   </parent>
   <artifactId>sentinel-core</artifactId>
   <name>Sentinel HA: sentinel-core</name>
-  <description>The supervisor: configuration, engine, links, commands, state, runtime.</description>
+  <description>The supervisor around its engine: configuration, links, commands, state, diagnosis, runtime.</description>
 
   <properties>
     <jit.test.args>${long.jit.test.args}</jit.test.args>
@@ -20,6 +20,10 @@
     <dependency>
       <groupId>io.sentinelha</groupId>
       <artifactId>quorum</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.sentinelha</groupId>
+      <artifactId>sentinel-engine</artifactId>
     </dependency>
     <dependency>
       <groupId>io.sentinelha</groupId>
@@ -66,6 +70,13 @@
     <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.sentinelha</groupId>
+      <artifactId>sentinel-engine</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -35,7 +35,7 @@ final class WordingTest {
   @Test
   void theProductDecidesByCodesAndKinds() throws IOException {
     List<String> found = new ArrayList<>();
-    for (String module : List.of("sentinel-core", "sentinel-cli", "metrics")) {
+    for (String module : List.of("sentinel-engine", "sentinel-core", "sentinel-cli", "metrics")) {
       try (Stream<Path> files = Files.walk(Path.of("..", module, "src", "main"))) {
         for (Path file : files.filter(WordingTest::isChecked).toList()) {
           FORBIDDEN

@@ -170,6 +170,7 @@ final class Mutant {
   private static List<Path> classPath() {
     return Stream.of(
             io.sentinelha.core.engine.machine.SupervisorEngine.class,
+            io.sentinelha.core.runtime.Supervisor.class,
             io.sentinelha.quorum.Ballot.class,
             org.jspecify.annotations.NullMarked.class)
         .map(c -> c.getProtectionDomain().getCodeSource().getLocation())

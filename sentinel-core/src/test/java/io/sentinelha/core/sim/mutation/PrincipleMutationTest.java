@@ -201,7 +201,7 @@ final class PrincipleMutationTest {
     String qualified = "io.sentinelha.core.hello." + type;
     return Arguments.of(
         "hellos: " + name,
-        new SourceMutation(name, test, "sentinel-core", qualified, original, replacement),
+        new SourceMutation(name, test, qualified, original, replacement),
         new Object[0]);
   }
 

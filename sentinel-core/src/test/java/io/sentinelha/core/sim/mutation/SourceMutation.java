@@ -12,12 +12,11 @@ import java.util.List;
  *
  * @param name a short description of the bug
  * @param breaks the invariant that it violates
- * @param module the module of the source file
- * @param type the qualified name of the class in it
+ * @param type the qualified name of the class
  * @param original must occur exactly once
  */
 record SourceMutation(
-    String name, String breaks, String module, String type, String original, String replacement) {
+    String name, String breaks, String type, String original, String replacement) {
 
   private static final String ENGINE = "io.sentinelha.core.engine.";
   private static final String QUORUM = "io.sentinelha.quorum.";
@@ -26,12 +25,20 @@ record SourceMutation(
 
   static SourceMutation engine(
       String name, String breaks, String type, String original, String replacement) {
-    return new SourceMutation(name, breaks, "sentinel-core", ENGINE + type, original, replacement);
+    return new SourceMutation(name, breaks, ENGINE + type, original, replacement);
   }
 
   private static SourceMutation quorum(
       String name, String breaks, String type, String original, String replacement) {
-    return new SourceMutation(name, breaks, "quorum", QUORUM + type, original, replacement);
+    return new SourceMutation(name, breaks, QUORUM + type, original, replacement);
+  }
+
+  /** The module that has the source file. */
+  String module() {
+    if (type.startsWith(QUORUM)) {
+      return "quorum";
+    }
+    return type.startsWith(ENGINE) ? "sentinel-engine" : "sentinel-core";
   }
 
   private static SourceMutation roster(

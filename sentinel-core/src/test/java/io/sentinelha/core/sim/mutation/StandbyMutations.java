@@ -107,6 +107,6 @@ final class StandbyMutations {
   static SourceMutation link(
       String name, String breaks, String type, String original, String replacement) {
     return new SourceMutation(
-        name, breaks, "quorum", "io.sentinelha.quorum.standby." + type, original, replacement);
+        name, breaks, "io.sentinelha.quorum.standby." + type, original, replacement);
   }
 }

@@ -19,14 +19,9 @@ final class StockMutationTest {
       String replacement,
       String test,
       Object... arguments) {
+    String prefix = type.startsWith("quorum.") ? "io.sentinelha." : "io.sentinelha.core.";
     return Arguments.of(
-        name,
-        type.startsWith("quorum.")
-            ? new SourceMutation(
-                name, test, "quorum", "io.sentinelha." + type, original, replacement)
-            : new SourceMutation(
-                name, test, "sentinel-core", "io.sentinelha.core." + type, original, replacement),
-        arguments);
+        name, new SourceMutation(name, test, prefix + type, original, replacement), arguments);
   }
 
   static Stream<Arguments> mutations() {

@@ -1,10 +1,9 @@
-package io.sentinelha.core.engine.machine;
+package io.sentinelha.core.config;
 
 import static io.sentinelha.core.engine.machine.EngineFixture.MASTER;
 import static io.sentinelha.core.engine.machine.EngineFixture.NAME;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.core.config.StateChanges;
 import io.sentinelha.core.engine.Credentials;
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.Effect;
@@ -13,6 +12,7 @@ import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.LineChange;
 import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.PrimarySettings;
+import io.sentinelha.core.engine.machine.EngineFixture;
 import io.sentinelha.quorum.Epoch;
 import java.util.List;
 import java.util.Optional;
