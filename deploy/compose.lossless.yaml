@@ -5,7 +5,7 @@
 # Start from a new project, or run "down --volumes" first: the supervisors of an existing cluster
 # keep their settings.
 x-server: &server
-  image: ${SENTINEL_IMAGE:-sentinel-ha:1.4.0} # The supervisors' image, which compose.yaml builds.
+  image: ${SENTINEL_IMAGE:-sentinel-ha:1.5.0} # The supervisors' image, which compose.yaml builds.
   pull_policy: never
   environment: { SENTINEL_PORT: "6379" } # For the image's health check.
   stop_grace_period: 30s # More than shutdown-timeout.

@@ -18,7 +18,7 @@ x-redis: &redis
   restart: unless-stopped
 
 x-sentinel: &sentinel
-  image: ${SENTINEL_IMAGE:-sentinel-ha:1.4.0} # The name that "make dist" gives it.
+  image: ${SENTINEL_IMAGE:-sentinel-ha:1.5.0} # The name that "make dist" gives it.
   build:
     context: ..
     dockerfile: deploy/Dockerfile

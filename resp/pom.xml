@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.sentinelha</groupId>
     <artifactId>sentinel-ha</artifactId>
-    <version>1.4.0</version>
+    <version>1.5.0</version>
   </parent>
   <artifactId>resp</artifactId>
   <name>Sentinel HA: resp</name>

@@ -15,7 +15,7 @@
     <dependency>
       <groupId>io.sentinelha</groupId>
       <artifactId>local-group</artifactId>
-      <version>1.4.0</version>
+      <version>1.5.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -20,7 +20,7 @@ final class CommandLineTest {
     CliResult outcome = CliResult.of("--version");
     assertThat(outcome.status()).isZero();
     assertThat(outcome.out())
-        .startsWith("sentinel-ha 1.4.0")
+        .startsWith("sentinel-ha 1.5.0")
         .contains("speaks the Redis Sentinel protocol", "Java " + Runtime.version().feature());
   }
 
