@@ -6,6 +6,9 @@
  *
  * <p>Needs root, {@code ip} and {@code iptables}. {@code bin/checker} compiles the commands of this
  * package without Maven, so only the {@code *Test} classes may use test libraries.
+ *
+ * <p>With {@code --proxies}, every third round tests the replica set: machines stay dead while the
+ * master restarts, a replica flaps, or tools outside the group acknowledge writes.
  */
 @NullMarked
 package io.sentinelha.it.checker;
