@@ -293,6 +293,22 @@ final class InitTest {
   }
 
   @Test
+  void aLosslessDirectoryOfFormat3GetsAMachineWithItsHelloSecretAndConfirmations()
+      throws Exception {
+    Path released = TestResources.copy("released/init-1.4.0", group);
+
+    succeed("--hosts d.test --master-host b.test");
+
+    certificate("d.test/node.crt").verify(certificate("a.test/ca.crt").getPublicKey());
+    assertThat(read("d.test/sentinel.conf"))
+        .contains(
+            "sentinel hello-secret " + Files.readString(released.resolve("secrets/hello-secret")),
+            "sentinel write-safety mymaster lossless");
+    assertThat(read("d.test/proxy.conf")).contains("wait-replicas 1");
+    assertThat(read("group.properties")).contains("format=3", "hosts=a.test,b.test,c.test,d.test");
+  }
+
+  @Test
   void secretsAreNeitherPrintedNorReadableByOthers() throws Exception {
     String out = succeed(PLAIN + " --default-user");
 

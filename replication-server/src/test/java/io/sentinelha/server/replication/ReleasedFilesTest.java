@@ -113,7 +113,9 @@ final class ReleasedFilesTest {
     "1.2.0, master",
     "1.2.0, replica",
     "1.3.0, master",
-    "1.3.0, replica"
+    "1.3.0, replica",
+    "1.4.0, master",
+    "1.4.0, replica"
   })
   void aReleasedGroupElectsAServerWithEveryWrite(String release, String survivor) throws Exception {
     try (ManagedGroup group = new ManagedGroup(folder)) {
@@ -132,7 +134,7 @@ final class ReleasedFilesTest {
 
   /** The append-only file ends cleanly, so only replication.acked shows that it lacks a write. */
   @ParameterizedTest
-  @ValueSource(strings = {"1.2.0", "1.3.0"})
+  @ValueSource(strings = {"1.2.0", "1.3.0", "1.4.0"})
   void aMemberKnowsFromItsReleasedRecordThatItHasLostAWrite(String release) throws Exception {
     try (ManagedGroup group = new ManagedGroup(folder)) {
       int port = FreePorts.next();

@@ -18,7 +18,9 @@ final class ReleasedProfileTest {
     "1.2.0, profile, admin, admin",
     "1.2.0, a.test/hooks.profile, node, ''",
     "1.3.0, profile, admin, admin",
-    "1.3.0, a.test/hooks.profile, node, ''"
+    "1.3.0, a.test/hooks.profile, node, ''",
+    "1.4.0, profile, admin, admin",
+    "1.4.0, a.test/hooks.profile, node, ''"
   })
   void itOpensWithItsSupervisorsLoginsAndAuthority(
       String release, String name, String user, String serverUser) throws IOException {

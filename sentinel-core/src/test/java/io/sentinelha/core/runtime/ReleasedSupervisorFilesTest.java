@@ -9,11 +9,15 @@ import io.sentinelha.core.config.ConfigSource;
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.SavedRole;
+import io.sentinelha.core.engine.StockMemory;
 import io.sentinelha.core.history.FailoverHistory;
 import io.sentinelha.core.history.FailoverHistory.Bounds;
+import io.sentinelha.quorum.history.Fork;
+import io.sentinelha.quorum.history.ReplicationPosition;
 import io.sentinelha.quorum.standby.Generations;
 import io.sentinelha.quorum.standby.GroupRole;
 import io.sentinelha.quorum.standby.StandbyMemory;
+import io.sentinelha.quorum.stock.Succession;
 import io.sentinelha.quorum.view.Position;
 import io.sentinelha.testkit.TestResources;
 import java.io.IOException;
@@ -45,7 +49,7 @@ final class ReleasedSupervisorFilesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"1.1.0", "1.2.0", "1.3.0"})
+  @ValueSource(strings = {"1.1.0", "1.2.0", "1.3.0", "1.4.0"})
   void theGroupAndTheLastVoteSurviveAStartAndAStop(String release) throws Exception {
     Path file = copy(release);
     ConfigFile opened = open(file);
@@ -65,6 +69,37 @@ final class ReleasedSupervisorFilesTest {
     store.close();
 
     assertThat(file).content().contains("leader-epoch mymaster 9");
+    assertThat(open(file).config().state()).isEqualTo(state);
+  }
+
+  /**
+   * These files are of a lossless group of Redis, after a failover from port 6379 to 6380. The IDs
+   * and the offset are from the servers' INFO.
+   */
+  @Test
+  void aLosslessGroupOfRedisKeepsItsWitnessesAndItsLastFailover() throws Exception {
+    String former = "2e914a1f24a815d10a36703d5e7a8b7f3b9bfbb4";
+    String present = "0ae331c4e9d0df5ef2e58b38700489787bd02fbe";
+    Path file = copy("1.4.0-redis");
+    ConfigFile opened = open(file);
+    DurableState state = opened.config().state();
+    StockMemory memory = state.primaries().get(0).stock();
+
+    assertThat(memory.vouches()).isTrue();
+    assertThat(memory.witnesses())
+        .hasSize(3)
+        .contains(
+            "21f60dae5a444c1f348e67e2bd286d1d0e4f6ac0", "c4247d9b4c740bb8456ac369b2413343c257ccb1");
+    assertThat(memory.forks().forkOf(present)).contains(new Fork(former, present, 4907));
+    assertThat(memory.succession())
+        .contains(new Succession(1, ReplicationPosition.at(present, 4907), List.of(former), true));
+    assertThat(memory.replicaSet()).isEmpty();
+
+    ConfigFileStateStore store = new ConfigFileStateStore(opened);
+    store.open();
+    store.save(state, true);
+    store.close();
+
     assertThat(open(file).config().state()).isEqualTo(state);
   }
 
@@ -109,7 +144,8 @@ final class ReleasedSupervisorFilesTest {
   @ParameterizedTest
   @CsvSource({
     "1.2.0, '4288812322/1.266159476.0;1,acd27bca411c@127.0.0.1:6379,'",
-    "1.3.0, '4290390246/1.2137174066.0;1,9d56120e32d9@127.0.0.1:6379,'"
+    "1.3.0, '4290390246/1.2137174066.0;1,9d56120e32d9@127.0.0.1:6379,'",
+    "1.4.0, '755402525/1.747312265.0;1,58596e06f8dc@127.0.0.1:6379,'"
   })
   void theReplicaSetOpens(String release, String start) throws Exception {
     DurableState.Primary group = open(copy(release)).config().state().primaries().get(0);
@@ -118,7 +154,7 @@ final class ReleasedSupervisorFilesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"1.1.0", "1.2.0", "1.3.0"})
+  @ValueSource(strings = {"1.1.0", "1.2.0", "1.3.0", "1.4.0"})
   void theHistoryOpens(String release) throws Exception {
     HistoryStore store = new HistoryStore(open(copy(release)).history());
 
