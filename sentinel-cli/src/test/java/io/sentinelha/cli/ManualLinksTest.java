@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -21,6 +22,8 @@ final class ManualLinksTest {
   private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^ *```.*?^ *```");
   private static final Pattern RUNBOOK_LINK =
       Pattern.compile("runbook_url: .*/docs/when-something-breaks\\.md#([\\w-]+)");
+  private static final Pattern SECTION_IN_MESSAGE =
+      Pattern.compile("['\"]([A-Z][\\w -]+)\\\\?['\"] in (?:the manual's |docs/)([\\w-]+\\.md)");
   private static final Pattern RELATIVE_LINK =
       Pattern.compile("]\\((?![a-z]+:)([^)#]*)(?:#([^)]*))?\\)");
 
@@ -54,6 +57,27 @@ final class ManualLinksTest {
               assertThat(link.find()).isTrue();
               assertThat(entries).contains(link.group(1));
             });
+  }
+
+  @Test
+  void everySectionThatAMessageNamesExists() throws IOException {
+    List<MatchResult> references = new ArrayList<>();
+    for (String module : List.of("sentinel-core", "sentinel-cli", "proxy", "replication-server")) {
+      try (Stream<Path> files = Files.walk(ROOT.resolve(module).resolve("src/main/java"))) {
+        for (Path file : files.filter(Files::isRegularFile).toList()) {
+          String joined = Files.readString(file).replaceAll("\"\\s+\\+ \"", "");
+          SECTION_IN_MESSAGE.matcher(joined).results().forEach(references::add);
+        }
+      }
+    }
+
+    assertThat(references)
+        .isNotEmpty()
+        .allSatisfy(
+            reference ->
+                assertThat(prose(ROOT.resolve("docs").resolve(reference.group(2))))
+                    .as(reference.group())
+                    .contains("# " + reference.group(1) + "\n"));
   }
 
   @Test

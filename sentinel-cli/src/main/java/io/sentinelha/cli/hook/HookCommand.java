@@ -157,7 +157,7 @@ public final class HookCommand {
       if (Endpoint.parse(node).filter(NodeOwnership::isAnotherMachines).isPresent()) {
         throw new CommandFailedException(
             ("%s is not this machine's address, and a server runs there. Correct --node or, if this"
-                    + " machine is a clone, follow \"Clone a machine\" in the manual's install.md")
+                    + " machine is a clone, follow \"Clone a machine\" in the manual's operations.md")
                 .formatted(node));
       }
     }

@@ -173,8 +173,8 @@ final class PlanOptions {
       throw usageError(
           "init cannot add --default-user or --plain-proxy to the group in "
               + root
-              + ", because it changes no installed machine: see 'Add them to a running group' in"
-              + " docs/security.md");
+              + ", because it changes no installed machine: see 'Add users and a plain port to a"
+              + " running group' in docs/security.md");
     }
     List<Host> names = withNewNames(saved.certificateNames());
     if (!renews && saved.tls() && !names.equals(saved.certificateNames())) {
