@@ -43,8 +43,8 @@ import picocli.CommandLine.Option;
           + " tls-replication, RDB version), or if ACL users differ so that clients could be locked out.",
       "",
       "If the master hangs for longer than the pause, it then acknowledges the blocked"
-          + " writes, and they are lost. This does not apply to the bundled server with"
-          + " write-safety lossless."
+          + " writes, and they are lost. With write-safety lossless, the bundled server or"
+          + " the proxy withholds that acknowledgment."
     },
     exitCodeList = {
       "0:the new master accepts writes, and all other nodes replicate from it",

@@ -49,8 +49,13 @@ record HistoryFormatter(PrintWriter out, Terminal terminal) {
   }
 
   private void line(String label, String value) {
-    if (!value.isEmpty()) {
-      terminal.println(out, String.format("  %-8s%s", label, value));
+    if (value.isEmpty()) {
+      return;
+    }
+    String margin = String.format("  %-8s", label);
+    for (String line : terminal.wrap(value, margin.length())) {
+      out.println(margin + line);
+      margin = " ".repeat(margin.length());
     }
   }
 }

@@ -184,7 +184,7 @@ final class LosslessFindings {
           FindingCode.LOSSLESS_INACTIVE.advice(
               "write-safety is "
                   + master.settings().writeSafety().wireName()
-                  + ", but its guarantees are not in effect",
+                  + ", but the master is no elected bundled server",
               "run the bundled server of this release on every node, and let all replicas connect. On Redis and Valkey, only writes confirmed by WAIT or by a proxy with wait-replicas are protected"));
     }
     return master

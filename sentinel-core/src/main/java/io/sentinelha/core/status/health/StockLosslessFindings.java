@@ -140,7 +140,8 @@ public record StockLosslessFindings(
     // Only advice, because such a replica has a warning of its own.
     return Optional.of(
             FindingCode.LOSSLESS_INACTIVE.advice(
-                "without " + String.join(" and ", down) + ", no further server may restart or fail",
+                "%s %s down or without a role, so a failover would wait"
+                    .formatted(String.join(" and ", down), down.size() == 1 ? "is" : "are"),
                 "start or repair the replicas, and let them catch up"))
         .filter(any -> down.size() >= needed());
   }

@@ -36,7 +36,7 @@ record SimulationOptions(
         --json FILE           also write the summary to FILE
         --lossless            only runs with write-safety lossless; a third of them lose a disk
         --lost-disk           only those that lose a disk
-        --promised-only       only report a loss after an empty replica was promoted
+        --promised-only       report, but accept, a loss after an empty replica was promoted
         --threads N           default: one for each core
         --mutations           list the deliberate bugs and the seeds that detect them
         --help                print this help

@@ -108,7 +108,8 @@ final class LosslessFindingsTest {
         .singleElement()
         .returns("lossless-inactive", Finding::code)
         .returns(
-            "write-safety is linearizable, but its guarantees are not in effect", Finding::text);
+            "write-safety is linearizable, but the master is no elected bundled server",
+            Finding::text);
   }
 
   @ParameterizedTest
