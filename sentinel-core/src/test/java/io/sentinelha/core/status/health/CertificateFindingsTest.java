@@ -29,7 +29,7 @@ final class CertificateFindingsTest {
 
   private static final Instant NOW = Instant.parse("2030-06-01T00:00:00Z");
 
-  private final GroupFixture group = new GroupFixture("10.0.0.1", "up");
+  private final GroupOfThree group = new GroupOfThree("none");
   private TestAuthority root;
 
   @BeforeEach
@@ -76,7 +76,7 @@ final class CertificateFindingsTest {
 
   @Test
   void anExpiredReplicaSpoilsAFailover() throws Exception {
-    assertThat(findings(GroupFixture.REPLICA, presenting(issue("db", -365, -1))))
+    assertThat(findings(GroupOfThree.FIRST, presenting(issue("db", -365, -1))))
         .singleElement()
         .matches(f -> f.severity() == Severity.CRITICAL && f.impact() == Impact.FAILOVER);
   }

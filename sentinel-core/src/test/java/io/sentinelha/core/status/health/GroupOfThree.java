@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** One supervisor's view of a master and two replicas, from INFO replies that a test can amend. */
@@ -65,7 +66,7 @@ public final class GroupOfThree {
 
   /** The node's process ends, and its port refuses connections. */
   GroupOfThree without(Endpoint node) {
-    facts();
+    polled();
     stopped.add(node);
     engine.closed(engine.channel(node), Event.Cause.REFUSED);
     return this;
@@ -83,10 +84,23 @@ public final class GroupOfThree {
     return facts().commands();
   }
 
-  MasterFacts facts() {
+  /** Lets each running node answer INFO. */
+  GroupOfThree polled() {
     NODES.stream()
         .filter(node -> !stopped.contains(node))
         .forEach(node -> engine.answerInfo(node, info(node)));
+    return this;
+  }
+
+  MasterFacts facts(Observations.Network network) {
+    polled();
+    Observations observed =
+        new Observations("", true, Map.of(), Map.of(), n -> Optional.empty(), List.of(), network);
+    return new MasterFacts(engine.view(), engine.master(), engine.now(), observed);
+  }
+
+  MasterFacts facts() {
+    polled();
     OffsetLog log =
         new OffsetLog(STREAM, List.of(new OffsetLog.Sample(engine.now() - 5_000, OFFSET / 2)));
     Observations observed =

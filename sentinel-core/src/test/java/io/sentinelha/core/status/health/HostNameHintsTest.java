@@ -22,7 +22,10 @@ final class HostNameHintsTest {
       new Observations.Network(Instant.EPOCH, Map.of(), OLD_ADDRESS, Map.of("db-0", "timed out"));
 
   private static Finding unlinked(String masterHost, Observations.Network network) {
-    return HealthChecks.of(new GroupFixture(masterHost, "down").facts(network)).findings().stream()
+    GroupOfThree group =
+        new GroupOfThree("none")
+            .with(GroupOfThree.FIRST, "master_link_status:down master_host:" + masterHost);
+    return HealthChecks.of(group.facts(network)).findings().stream()
         .filter(finding -> finding.code().equals("replica-unlinked"))
         .findFirst()
         .orElseThrow();

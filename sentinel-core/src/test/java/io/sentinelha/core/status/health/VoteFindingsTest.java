@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** What status and what-if say about votes is what an election would show. */
 final class VoteFindingsTest {
 
-  private final EngineFixture engine = new GroupFixture("10.0.0.1", "up").engine;
+  private final EngineFixture engine = new GroupOfThree("none").polled().engine;
 
   private void set(String... options) {
     engine.ask(id -> new Event.Set(id, EngineFixture.NAME, List.of(options)));
