@@ -1,9 +1,8 @@
 package io.sentinelha.cli;
 
-import static io.sentinelha.cli.SupervisedGroup.eventually;
+import static io.sentinelha.cli.SupervisedGroup.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.cli.SupervisedGroup.Member;
 import io.sentinelha.resp.client.RespClient;
 import io.sentinelha.testkit.NeedsRedis;
 import io.sentinelha.testkit.ServerBinary;
@@ -49,15 +48,15 @@ final class BackupRestoreTest {
     List<String> lines = List.of("appendonly yes", "hand-over-on-shutdown no");
     try (SupervisedGroup group =
         SupervisedGroup.start(folder, Optional.empty(), lines, 1, level, List.of())) {
-      eventually(() -> "1".equals(group.master().info().get("replication_leading")));
+      until(() -> "1".equals(group.master().info().get("replication_leading")));
       group.awaitReplication();
-      eventually(() -> group.master().run("SET ready 1").equals("OK"));
+      until(() -> group.master().run("SET ready 1").equals("OK"));
       backUpAndRestore(group, true);
     }
   }
 
   private void backUpAndRestore(SupervisedGroup group, boolean hasFieldExpiry) throws Exception {
-    Member master = group.master();
+    Daemon master = group.master();
     fill(master, hasFieldExpiry);
     List<String> before = contents(master);
     String file = folder.resolve("backup.rdb").toString();
@@ -69,17 +68,17 @@ final class BackupRestoreTest {
     master.run("SET text changed", "SET newer 1", "DEL stream", "FUNCTION FLUSH");
     CliResult restore = group.cli("restore", file, "--replace", "--yes");
     assertThat(restore.status()).as(restore.err()).isZero();
-    for (Member server : group.servers) {
+    for (Daemon server : group.servers) {
       assertThat(contents(server)).isEqualTo(before);
     }
 
     // A replica that applies nothing holds the restore at its first batch.
     master.run("FLUSHALL", "FUNCTION FLUSH");
     group.awaitReplication();
-    Member held = group.replica();
+    Daemon held = group.replica();
     held.run("CLIENT PAUSE 100000 WRITE");
     var interrupted = CompletableFuture.supplyAsync(() -> group.cli("restore", file));
-    eventually(() -> !master.run("DBSIZE").equals("0"));
+    until(() -> !master.run("DBSIZE").equals("0"));
     master.stop();
     held.run("CLIENT UNPAUSE");
 
@@ -89,12 +88,12 @@ final class BackupRestoreTest {
     assertThat(resumed.err())
         .contains("waiting for a master", master.address() + " could not be reached");
     group.awaitReplication();
-    for (Member server : group.running()) {
+    for (Daemon server : group.running()) {
       assertThat(contents(server)).isEqualTo(before);
     }
   }
 
-  private static void fill(Member master, boolean hasFieldExpiry) throws IOException {
+  private static void fill(Daemon master, boolean hasFieldExpiry) throws IOException {
     master.run(
         "SET text " + "compressible".repeat(20),
         "SET number 12345",
@@ -138,7 +137,7 @@ final class BackupRestoreTest {
   }
 
   /** The digest, and what it omits. */
-  private static List<String> contents(Member server) throws IOException {
+  private static List<String> contents(Daemon server) throws IOException {
     String digest = server.run("DEBUG DIGEST");
     assertThat(digest).matches("\\p{XDigit}{40}");
     return List.of(

@@ -1,9 +1,8 @@
 package io.sentinelha.cli;
 
-import static io.sentinelha.cli.SupervisedGroup.eventually;
+import static io.sentinelha.cli.SupervisedGroup.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.cli.SupervisedGroup.Member;
 import io.sentinelha.testkit.NeedsRedis;
 import io.sentinelha.testkit.ServerBinary;
 import java.io.IOException;
@@ -76,7 +75,7 @@ final class ChangePasswordTest {
     String[] unchanged = {"default", "-a", "old-default", "--new-password-file", old};
     assertThat(group.cli("change-password", unchanged).err()).contains("already the only password");
 
-    Member replica = group.replica();
+    Daemon replica = group.replica();
     replica.stop();
     assertThat(change("default").status()).isEqualTo(6);
     assertThat(group.master().run("CONFIG GET masterauth")).endsWith("old-default");
@@ -139,7 +138,7 @@ final class ChangePasswordTest {
     assertThat(change("app").err()).contains("different passwords");
 
     assertThat(group.onAll("AUTH app new-app")).containsOnly("OK");
-    for (Member supervisor : group.supervisors) {
+    for (Daemon supervisor : group.supervisors) {
       assertThat(supervisor.run("AUTH app lookup")).isEqualTo("OK");
       assertThat(supervisor.run("AUTH app new-app")).startsWith("WRONGPASS");
     }
@@ -158,18 +157,18 @@ final class ChangePasswordTest {
             0,
             List.of(),
             group.login)) {
-      for (Member supervisor : group.supervisors) {
+      for (Daemon supervisor : group.supervisors) {
         supervisor.run(
             "SENTINEL MONITOR cache 127.0.0.1 " + cache.master().port + " 2",
             "SENTINEL SET cache auth-pass old-default");
       }
-      for (Member supervisor : group.supervisors) {
-        eventually(
+      for (Daemon supervisor : group.supervisors) {
+        until(
             () ->
                 supervisor
                     .run("SENTINEL MASTER cache")
                     .contains("num-slaves 2 num-other-sentinels 1"));
-        eventually(() -> supervisor.run("SENTINEL MASTER cache").contains("flags master "));
+        until(() -> supervisor.run("SENTINEL MASTER cache").contains("flags master "));
       }
 
       assertThat(assertSucceeds(change("default")).err())
@@ -202,15 +201,15 @@ final class ChangePasswordTest {
   private void switchOver() throws IOException {
     group.awaitDiscovery();
     // A new login renews the links, which the flags do not show.
-    for (Member supervisor : group.supervisors) {
-      eventually(() -> supervisor.run("SENTINEL WHATIF m").contains("outcome failover "));
+    for (Daemon supervisor : group.supervisors) {
+      until(() -> supervisor.run("SENTINEL WHATIF m").contains("outcome failover "));
     }
     assertThat(group.master().info()).containsEntry("sync_partial_ok", "0");
 
-    Member former = group.master();
+    Daemon former = group.master();
     assertSucceeds(group.cli("switchover", "--yes", "--profile", profile().toString()));
-    for (Member supervisor : group.supervisors) {
-      eventually(() -> !supervisor.run("SENTINEL MASTER m").contains("port " + former.port));
+    for (Daemon supervisor : group.supervisors) {
+      until(() -> !supervisor.run("SENTINEL MASTER m").contains("port " + former.port));
     }
   }
 
@@ -242,23 +241,23 @@ final class ChangePasswordTest {
   }
 
   private void assertOnlyNewPasswordsWorkAfterRestarts(String user) throws Exception {
-    List<Member> all = Stream.concat(group.servers.stream(), group.supervisors.stream()).toList();
+    List<Daemon> all = Stream.concat(group.servers.stream(), group.supervisors.stream()).toList();
     assertNoFailedLogin(all);
-    group.supervisors.forEach(Member::stop);
-    group.servers.forEach(Member::stop);
-    for (Member member : all) {
+    group.supervisors.forEach(Daemon::stop);
+    group.servers.forEach(Daemon::stop);
+    for (Daemon member : all) {
       member.start();
     }
     group.awaitReplication();
     group.awaitDiscovery();
     assertNoFailedLogin(all);
-    for (Member member : all) {
+    for (Daemon member : all) {
       assertThat(member.run("AUTH " + user + " old-" + user)).startsWith("WRONGPASS");
     }
   }
 
-  private static void assertNoFailedLogin(List<Member> members) throws IOException {
-    for (Member member : members) {
+  private static void assertNoFailedLogin(List<Daemon> members) throws IOException {
+    for (Daemon member : members) {
       assertThat(member.run("ACL LOG 100")).doesNotContain("reason auth", "NOAUTH");
     }
   }

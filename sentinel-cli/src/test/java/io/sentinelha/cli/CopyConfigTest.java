@@ -1,9 +1,8 @@
 package io.sentinelha.cli;
 
-import static io.sentinelha.cli.SupervisedGroup.eventually;
+import static io.sentinelha.cli.SupervisedGroup.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.cli.SupervisedGroup.Member;
 import io.sentinelha.testkit.NeedsRedis;
 import io.sentinelha.testkit.ServerBinary;
 import java.io.IOException;
@@ -23,9 +22,9 @@ import org.junit.jupiter.api.io.TempDir;
 final class CopyConfigTest {
 
   private SupervisedGroup group;
-  private Member master;
-  private Member former;
-  private Member other;
+  private Daemon master;
+  private Daemon former;
+  private Daemon other;
 
   @BeforeAll
   void start(@TempDir Path folder) throws Exception {
@@ -58,7 +57,7 @@ final class CopyConfigTest {
   void theRemedyChangesOnlyTheSettingsOfTheReplicaThatItNames() throws IOException {
     master.run("CONFIG SET timeout 300", "ACL SETUSER job on nopass");
     other.run("CONFIG SET replica-priority 0");
-    eventually(
+    until(
         () ->
             group
                 .cli("status")
@@ -98,7 +97,7 @@ final class CopyConfigTest {
 
     succeeds("copy-config");
 
-    for (Member server : group.servers) {
+    for (Daemon server : group.servers) {
       assertThat(server.file).content().contains("user job ");
     }
   }
@@ -138,7 +137,7 @@ final class CopyConfigTest {
   void anAcceptedDifferenceIsKeptShownAndRevoked() throws Exception {
     other.run("CONFIG SET timeout 300");
     master.run("ACL SETUSER job on nopass");
-    eventually(() -> group.cli("status").out().contains("accepted-differences timeout"));
+    until(() -> group.cli("status").out().contains("accepted-differences timeout"));
 
     succeeds("set", "--all", "accepted-differences", "timeout,user:job");
     group.supervisors.get(0).stop();
@@ -155,7 +154,7 @@ final class CopyConfigTest {
     refused("ends the accepted difference", "set-server", "timeout", "100");
 
     succeeds("set", "--all", "accepted-differences", "");
-    eventually(() -> group.cli("status").out().contains("timeout is '300'"));
+    until(() -> group.cli("status").out().contains("timeout is '300'"));
   }
 
   private CliResult succeeds(String command, String... arguments) {

@@ -1,9 +1,8 @@
 package io.sentinelha.cli;
 
-import static io.sentinelha.cli.SupervisedGroup.eventually;
+import static io.sentinelha.cli.SupervisedGroup.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.cli.SupervisedGroup.Member;
 import io.sentinelha.testkit.NeedsRedis;
 import io.sentinelha.testkit.ServerBinary;
 import java.io.IOException;
@@ -52,22 +51,22 @@ final class DefaultUserRightsTest {
   @Test
   void theRemedyOfTheFindingKeepsTransactionsThroughARestart() throws Exception {
     start("user default off", "appendonly yes", "appendfsync always");
-    Member master = group.master();
+    Daemon master = group.master();
     master.run("MULTI", "SET a 1", "SET b 2", "EXEC");
 
-    eventually(() -> group.cli("status").out().contains(LOSS));
+    until(() -> group.cli("status").out().contains(LOSS));
     CliResult status = group.cli("status");
     assertThat(status.status()).isEqualTo(6);
     assertThat(status.out()).contains("sentinel set-user m default off '~*' '&*' +@all");
 
     assertThat(cli("set-user", "default off ~* &* +@all").status()).isZero();
-    eventually(() -> group.cli("status").status() == 0);
+    until(() -> group.cli("status").status() == 0);
     refused(LOSS, "set-user", "default resetkeys");
     refused("could administer", "set-user", "default on >app");
 
     group.close();
     master.start();
-    eventually(() -> master.run("PING").equals("PONG"));
+    until(() -> master.run("PING").equals("PONG"));
     assertThat(master.run("MGET a b")).isEqualTo("1 2");
     group.login = List.of();
     assertThat(master.run("GET a")).contains("NOAUTH");
@@ -77,8 +76,8 @@ final class DefaultUserRightsTest {
   void withoutTheFileItIsAdviceAndTheFileIsRefused() throws Exception {
     start("user default off");
 
-    eventually(() -> group.cli("doctor").out().contains("if appendonly is turned on"));
-    eventually(() -> group.cli("status").status() == 0);
+    until(() -> group.cli("doctor").out().contains("if appendonly is turned on"));
+    until(() -> group.cli("status").status() == 0);
     refused(LOSS, "set-server", "appendonly yes");
 
     group.replica().run("ACL SETUSER default on >other ~* +@all", "CONFIG SET appendonly yes");

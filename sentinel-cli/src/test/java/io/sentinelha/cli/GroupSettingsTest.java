@@ -1,17 +1,15 @@
 package io.sentinelha.cli;
 
-import static io.sentinelha.cli.SupervisedGroup.eventually;
+import static io.sentinelha.cli.SupervisedGroup.until;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.cli.SupervisedGroup.Member;
 import io.sentinelha.testkit.NeedsRedis;
 import io.sentinelha.testkit.ServerBinary;
 import io.sentinelha.testkit.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -60,8 +58,8 @@ final class GroupSettingsTest {
     private final Optional<ServerBinary> binary;
     private final boolean hasAclFile;
     private SupervisedGroup group;
-    private Member master;
-    private Member replica;
+    private Daemon master;
+    private Daemon replica;
 
     Cases(Optional<ServerBinary> binary, boolean hasAclFile) {
       this.binary = binary;
@@ -70,16 +68,17 @@ final class GroupSettingsTest {
 
     @BeforeAll
     void start(@TempDir Path folder) throws Exception {
-      List<String> lines = new ArrayList<>();
-      lines.addAll(List.of("masteruser replication", "masterauth r-secret"));
-      lines.addAll(hasAclFile ? List.of("aclfile {dir}/users.acl") : USERS);
+      group = new SupervisedGroup(folder);
+      group.serverProgram = binary.map(Daemon::stock).orElse(Daemon.BUNDLED);
+      group.serverLines.addAll(List.of("masteruser replication", "masterauth r-secret"));
+      group.serverLines.addAll(hasAclFile ? List.of("aclfile {dir}/users.acl") : USERS);
+      group.settings.addAll(List.of("auth-user supervisor", "auth-pass s-secret"));
       for (int i = 0; i < 3; i++) {
-        Files.write(
-            Files.createDirectory(folder.resolve("server" + i)).resolve("users.acl"), USERS);
+        Daemon server = group.newServer();
+        Files.write(server.home.resolve("users.acl"), USERS);
+        server.start();
       }
-      List<String> login =
-          List.of("sentinel auth-user m supervisor", "sentinel auth-pass m s-secret");
-      group = SupervisedGroup.start(folder, binary, lines, 1, login, List.of());
+      group.start(3, 1);
       master = group.master();
       replica = group.replica();
     }
@@ -93,20 +92,20 @@ final class GroupSettingsTest {
     void aSettingOfTheMasterAloneIsReportedUntilItIsCopied() throws IOException {
       master.run("CONFIG SET notify-keyspace-events Egx");
 
-      eventually(() -> group.cli("status").out().contains("notify-keyspace-events"));
+      until(() -> group.cli("status").out().contains("notify-keyspace-events"));
       assertThat(group.cli("what-if").out()).contains("notify-keyspace-events");
       assertThat(group.cli("doctor", "--json").out().split("\"setting-drift\"", -1)).hasSize(3);
 
       succeeds("copy-config");
       assertThat(replica.file).content().contains("notify-keyspace-events");
-      eventually(() -> group.cli("status").status() == 0);
+      until(() -> group.cli("status").status() == 0);
     }
 
     @Test
     void aSwitchoverRefusesAReplicaThatWouldEvictKeys() throws IOException {
       // The supervisor's last INFO then shows a replica that needs no check.
       replica.run("CONFIG SET replica-priority 0");
-      eventually(() -> group.cli("what-if").out().contains("priority 0"));
+      until(() -> group.cli("what-if").out().contains("priority 0"));
       replica.run("CONFIG SET replica-priority 100 maxmemory 100mb maxmemory-policy allkeys-lru");
 
       CliResult refused = group.cli("switchover", "--to", replica.address(), "--yes");
@@ -120,7 +119,7 @@ final class GroupSettingsTest {
     void usersAreCopiedAndReplacedOnlyWithConsent() throws IOException {
       master.run("ACL SETUSER copied on >c-secret ~c:* +get");
       replica.run("ACL SETUSER stray on nopass");
-      eventually(() -> group.cli("status").out().contains("'stray'"));
+      until(() -> group.cli("status").out().contains("'stray'"));
 
       assertThat(group.cli("copy-config").err()).contains("deletes the user 'stray'", "--yes");
       assertThat(replica.run("ACL USERS")).doesNotContain("copied");
@@ -140,7 +139,7 @@ final class GroupSettingsTest {
       succeeds("set-server", "slowlog-log-slower-than", "-1");
 
       assertThat(group.onAll("CONFIG GET slowlog-log-slower-than")).allMatch(r -> r.endsWith("-1"));
-      for (Member server : group.servers) {
+      for (Daemon server : group.servers) {
         assertThat(server.file).content().contains("-slower-than -1");
       }
     }
@@ -149,7 +148,7 @@ final class GroupSettingsTest {
     void eachChangeOfPersistenceLeavesTheFileThatARestartWouldLoad() throws IOException {
       succeeds("set-server", "appendonly", "yes");
       succeeds("set-server", "save", "3600", "1");
-      for (Member server : group.servers) {
+      for (Daemon server : group.servers) {
         assertThat(server.file.resolveSibling("appendonlydir/appendonly.aof.manifest"))
             .content()
             .contains("type b");
@@ -159,7 +158,7 @@ final class GroupSettingsTest {
 
       succeeds("set-server", "appendonly", "no", "--yes");
 
-      for (Member server : group.servers) {
+      for (Daemon server : group.servers) {
         assertThat(server.file.resolveSibling("dump.rdb"))
             .content(ISO_8859_1)
             .contains("newest-key");
@@ -245,11 +244,11 @@ final class GroupSettingsTest {
 
       assertThat(result.status()).isEqualTo(6);
       assertThat(result.err()).contains("again when " + replica.address());
-      eventually(() -> group.cli("status").out().contains("tracking-table-max-keys"));
+      until(() -> group.cli("status").out().contains("tracking-table-max-keys"));
       succeeds("set-server", "tracking-table-max-keys", "5");
     }
 
-    private String savedUsers(Member server) throws IOException {
+    private String savedUsers(Daemon server) throws IOException {
       return Files.readString(hasAclFile ? server.file.resolveSibling("users.acl") : server.file);
     }
 

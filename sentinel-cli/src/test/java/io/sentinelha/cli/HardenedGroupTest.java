@@ -2,7 +2,6 @@ package io.sentinelha.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.cli.SupervisedGroup.Member;
 import io.sentinelha.testkit.NeedsRedis;
 import io.sentinelha.testkit.ServerBinary;
 import java.io.IOException;
@@ -34,7 +33,7 @@ final class HardenedGroupTest {
             1,
             List.of("sentinel rename-command m CONFIG hidden-name"),
             List.of());
-    Member plain = group.servers.get(2);
+    Daemon plain = group.servers.get(2);
     plain.stop();
     Files.writeString(plain.file, Files.readString(plain.file).replace(rename, ""));
     plain.start();
@@ -52,7 +51,7 @@ final class HardenedGroupTest {
 
     assertThat(result.status()).as(result.toString()).isZero();
     assertThat(result.toString()).doesNotContain("hidden-name");
-    for (Member server : group.servers) {
+    for (Daemon server : group.servers) {
       assertThat(server.file).content().contains("slowlog-max-len 77");
     }
     assertThat(group.cli("call", "CONFIG", "GET", "slowlog-max-len").out()).contains("77");

@@ -1,11 +1,10 @@
 package io.sentinelha.cli;
 
-import static io.sentinelha.cli.SupervisedGroup.eventually;
+import static io.sentinelha.cli.SupervisedGroup.until;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.cli.SupervisedGroup.Member;
 import io.sentinelha.core.acl.StandardUser;
 import io.sentinelha.testkit.ChildProcess;
 import io.sentinelha.testkit.FreePorts;
@@ -40,7 +39,7 @@ final class HookTest {
         List.of());
   }
 
-  private static CliResult hook(SupervisedGroup group, String kind, Member node, String timeout) {
+  private static CliResult hook(SupervisedGroup group, String kind, Daemon node, String timeout) {
     return hook(
         group, kind, node.address(), "--config", node.file.toString(), "--timeout", timeout);
   }
@@ -64,7 +63,7 @@ final class HookTest {
       assertThat(second.status()).isEqualTo(5);
       assertThat(second.err()).contains("another node is stopping");
 
-      group.supervisors.subList(1, 3).forEach(Member::stop);
+      group.supervisors.subList(1, 3).forEach(Daemon::stop);
       CliResult last = hook(group, "stop", group.servers.get(0), "2m");
       assertThat(last.status()).isEqualTo(5);
       assertThat(last.err()).contains("no majority").doesNotContain("waiting:");
@@ -74,7 +73,7 @@ final class HookTest {
   @Test
   void prestopOnlyWarnsIfWritesNeedEveryReplica() throws Exception {
     try (SupervisedGroup group = start()) {
-      Member supervisor = group.supervisors.get(0);
+      Daemon supervisor = group.supervisors.get(0);
       supervisor.run("SENTINEL SET m min-replicas-to-write 2");
 
       CliResult result =
@@ -88,27 +87,27 @@ final class HookTest {
   @Test
   void aMasterWithAnOldSnapshotDoesNotEraseReplicasThatHaveSavedLater() throws Exception {
     try (SupervisedGroup group = start()) {
-      Member former = group.master();
+      Daemon former = group.master();
       former.run("SET early 1", "SAVE", "SET late 1");
       group.awaitReplication();
-      List<Member> replicas = group.servers.subList(1, 3);
-      for (Member replica : replicas) {
+      List<Daemon> replicas = group.servers.subList(1, 3);
+      for (Daemon replica : replicas) {
         replica.run("SAVE");
       }
-      group.supervisors.forEach(Member::stop);
-      group.servers.forEach(Member::stop);
-      for (Member supervisor : group.supervisors) {
+      group.supervisors.forEach(Daemon::stop);
+      group.servers.forEach(Daemon::stop);
+      for (Daemon supervisor : group.supervisors) {
         supervisor.start();
         supervisor.run("SENTINEL DEBUG tilt-period 1 tilt-trigger 60000");
       }
-      for (Member replica : replicas) {
+      for (Daemon replica : replicas) {
         replica.start();
       }
 
       CliResult role = hook(group, "start", former, "2m");
 
       assertThat(role.out()).as(role.err()).startsWith("replicaof 127.0.0.1 ");
-      eventually(() -> !group.master().equals(former));
+      until(() -> !group.master().equals(former));
       former.start();
       assertThat(former.info()).as("the role is saved").containsEntry("role", "slave");
       assertThat(group.master().run("GET late")).isEqualTo("1");
@@ -119,15 +118,15 @@ final class HookTest {
   @Test
   void aHeadKeepsItsLinkWithOnlyTheRightsOfTheUserNode() throws Exception {
     try (SupervisedGroup group = start()) {
-      Member head = group.master();
+      Daemon head = group.master();
       int link = FreePorts.next();
       head.run("SAVE");
-      for (Member supervisor : group.supervisors) {
+      for (Daemon supervisor : group.supervisors) {
         supervisor.run(
             "SENTINEL SET m standby-link 127.0.0.1:" + link,
             "ACL SETUSER default -@all " + StandardUser.NODE.rulesOnSupervisors());
       }
-      for (Member replica : group.servers.subList(1, 3)) {
+      for (Daemon replica : group.servers.subList(1, 3)) {
         replica.run("CONFIG SET replica-priority 0");
       }
       Files.writeString(head.file, "replicaof 127.0.0.1 " + link + "\n", APPEND);

@@ -1,9 +1,8 @@
 package io.sentinelha.cli;
 
-import static io.sentinelha.cli.SupervisedGroup.eventually;
+import static io.sentinelha.cli.SupervisedGroup.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.cli.SupervisedGroup.Member;
 import io.sentinelha.resp.client.RespClient;
 import io.sentinelha.testkit.NeedsRedis;
 import io.sentinelha.testkit.ServerBinary;
@@ -56,7 +55,7 @@ final class LargeKeyRestoreTest {
 
   private void restoreEveryType(Optional<ServerBinary> binary) throws Exception {
     try (SupervisedGroup group = SupervisedGroup.start(folder, binary)) {
-      Member master = group.master();
+      Daemon master = group.master();
       fill(master);
       // Only some servers have these commands.
       master.run(
@@ -72,7 +71,7 @@ final class LargeKeyRestoreTest {
       assertThat(result.status()).as(result.err()).isZero();
       assertThat(master.run("INFO commandstats")).contains("cmdstat_rename:calls=8,");
       assertThat(master.info()).containsEntry("sync_full", fullSyncs);
-      for (Member server : group.servers) {
+      for (Daemon server : group.servers) {
         assertThat(contents(server)).as(server.address()).containsExactlyElementsOf(before);
       }
     }
@@ -82,8 +81,8 @@ final class LargeKeyRestoreTest {
   @NeedsRedis
   void clientsSeeTheWholeKeyOrNoneOfIt() throws Exception {
     try (SupervisedGroup group = SupervisedGroup.start(folder, Optional.of(ServerBinary.REDIS))) {
-      Member master = group.master();
-      Member held = group.replica();
+      Daemon master = group.master();
+      Daemon held = group.replica();
       fill(master);
       String whole = master.run("LRANGE list 0 -1");
       String file = backUp(group);
@@ -112,13 +111,13 @@ final class LargeKeyRestoreTest {
 
   /** A replica that applies nothing holds the restore at each part. */
   private static CompletableFuture<CliResult> restoreUntilHeld(
-      SupervisedGroup group, Member held, String file) throws IOException {
-    Member master = group.master();
+      SupervisedGroup group, Daemon held, String file) throws IOException {
+    Daemon master = group.master();
     held.run("CLIENT PAUSE 100000 WRITE");
     CompletableFuture<CliResult> result =
         CompletableFuture.supplyAsync(
             () -> group.cli("restore", file, "--match", "list", "--replace", "--yes"));
-    eventually(() -> master.run("EXISTS " + TEMPORARY).equals("1"));
+    until(() -> master.run("EXISTS " + TEMPORARY).equals("1"));
     return result;
   }
 
@@ -126,7 +125,7 @@ final class LargeKeyRestoreTest {
   @NeedsRedis
   void aUserWhoMayNotBuildKeysStillRestoresModestKeysWhole() throws Exception {
     try (SupervisedGroup group = SupervisedGroup.start(folder, Optional.of(ServerBinary.REDIS))) {
-      Member master = group.master();
+      Daemon master = group.master();
       fill(master);
       String file = backUp(group);
       master.run("DEL list", "ACL SETUSER default -rpush");
@@ -143,7 +142,7 @@ final class LargeKeyRestoreTest {
     // A replica of Redis 7.0 does not know how many entries a consumer group has read.
     assertThat(group.cli("backup", file, "--from", group.master().address()).status()).isZero();
     group.awaitReplication();
-    for (Member server : group.servers) {
+    for (Daemon server : group.servers) {
       try (RespClient client = server.connect()) {
         client.call(
             "CONFIG", "SET", "repl-backlog-size", "16384"); // It raises the limit otherwise.
@@ -153,7 +152,7 @@ final class LargeKeyRestoreTest {
     return file;
   }
 
-  private static void fill(Member master) throws IOException {
+  private static void fill(Daemon master) throws IOException {
     try (RespClient client = master.connect()) {
       assertThat(RespClient.text(client.call("EVAL", COLLECTIONS, "0"))).isEmpty();
     }
@@ -172,7 +171,7 @@ final class LargeKeyRestoreTest {
   }
 
   /** The digest, and what it omits. */
-  private static List<String> contents(Member server) throws IOException {
+  private static List<String> contents(Daemon server) throws IOException {
     List<String> contents = new ArrayList<>();
     contents.add(server.run("DEBUG DIGEST"));
     contents.add(server.run("PEXPIRETIME set"));

@@ -3,7 +3,6 @@ package io.sentinelha.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.sentinelha.cli.SupervisedGroup.Member;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.resp.client.RespClient;
 import io.sentinelha.testkit.NeedsRedis;
@@ -11,7 +10,6 @@ import io.sentinelha.testkit.ServerBinary;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,7 +24,7 @@ final class MixedGroupBackupTest {
   void anUpgradedReplicaDoesNotPushOutTheBackupsThatTheGroupCanLoad() throws Exception {
     try (SupervisedGroup group = SupervisedGroup.start(folder, Optional.of(ServerBinary.REDIS))) {
       group.master().run("SET key 1");
-      Member upgraded = add(group, ServerBinary.REDIS_8, "replica-priority 0");
+      Daemon upgraded = add(group, ServerBinary.REDIS_8, "replica-priority 0");
       Path series = Files.createDirectory(folder.resolve("series"));
       Path usable = series.resolve("m-20200101-000000.rdb");
 
@@ -51,7 +49,7 @@ final class MixedGroupBackupTest {
       group.master().run("SET key 1");
       String file = folder.resolve("backup.rdb").toString();
       group.cli("backup", file);
-      Member hardened = add(group, ServerBinary.REDIS, "rename-command FLUSHALL \"\"");
+      Daemon hardened = add(group, ServerBinary.REDIS, "rename-command FLUSHALL \"\"");
 
       assertThat(group.cli("restore", file, "--replace", "--yes").err())
           .contains("nothing was changed", "needs FLUSHALL on " + hardened.address());
@@ -62,7 +60,7 @@ final class MixedGroupBackupTest {
   void aReplicaThatSyncsAStandbyIsShownAndSpared() throws Exception {
     try (SupervisedGroup group = SupervisedGroup.start(folder, Optional.of(ServerBinary.REDIS))) {
       group.master().run("SET key 1");
-      Member busy = add(group, ServerBinary.REDIS, "replica-priority 0");
+      Daemon busy = add(group, ServerBinary.REDIS, "replica-priority 0");
       busy.run("CONFIG SET repl-diskless-sync yes repl-diskless-sync-delay 3600");
       try (RespClient link =
           new RespClient(Endpoint.parse(busy.address()).orElseThrow().port(), 60_000)) {
@@ -84,11 +82,12 @@ final class MixedGroupBackupTest {
     }
   }
 
-  private static Member add(SupervisedGroup group, ServerBinary binary, String line)
+  private static Daemon add(SupervisedGroup group, ServerBinary binary, String line)
       throws Exception {
-    group.addServer(Optional.of(binary), List.of(line));
+    group.serverProgram = Daemon.stock(binary);
+    Daemon server = group.newServer().with(line).start();
     group.awaitReplication();
     group.awaitDiscovery();
-    return group.servers.get(group.servers.size() - 1);
+    return server;
   }
 }

@@ -1,9 +1,8 @@
 package io.sentinelha.cli;
 
-import static io.sentinelha.cli.SupervisedGroup.eventually;
+import static io.sentinelha.cli.SupervisedGroup.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.cli.SupervisedGroup.Member;
 import io.sentinelha.testkit.NeedsRedis;
 import io.sentinelha.testkit.ServerBinary;
 import java.io.IOException;
@@ -24,7 +23,7 @@ final class PersistenceChangeTest {
   private static final String ON = "appendonly yes";
 
   private SupervisedGroup group;
-  private Member master;
+  private Daemon master;
 
   @BeforeEach
   void start(@TempDir Path folder) throws Exception {
@@ -41,20 +40,20 @@ final class PersistenceChangeTest {
 
   @Test
   void oneReplicaWritesItsFileWhileTheOthersWaitAndLoseTheirIdleConnections() throws Exception {
-    List<Member> replicas = group.servers.subList(1, 3);
-    for (Member replica : replicas) { // Only the cron notices that a rewrite has ended.
+    List<Daemon> replicas = group.servers.subList(1, 3);
+    for (Daemon replica : replicas) { // Only the cron notices that a rewrite has ended.
       assertThat(replica.run("DEBUG PAUSE-CRON 1")).isEqualTo("OK");
     }
 
     CompletableFuture<CliResult> running =
         CompletableFuture.supplyAsync(
             () -> group.cli("set-server", "appendonly", "yes"), task -> new Thread(task).start());
-    eventually(() -> group.onAll("CONFIG GET appendonly").contains(ON));
+    until(() -> group.onAll("CONFIG GET appendonly").contains(ON));
 
     assertThat(group.onAll("CONFIG GET appendonly"))
         .containsOnlyOnce(ON)
         .startsWith("appendonly no");
-    for (Member server : group.servers) {
+    for (Daemon server : group.servers) {
       assertThat(server.file).content().doesNotContain(ON);
     }
     master.run("CLIENT KILL TYPE normal");
@@ -64,17 +63,17 @@ final class PersistenceChangeTest {
     assertThat(result.err()).contains("included file", "sentinel check-config");
 
     group.close();
-    for (Member server : List.of(replicas.get(0), replicas.get(1), master)) {
+    for (Daemon server : List.of(replicas.get(0), replicas.get(1), master)) {
       assertThat(server.file).content().contains(ON);
       server.start();
-      eventually(() -> server.run("PING").equals("PONG"));
+      until(() -> server.run("PING").equals("PONG"));
       assertThat(server.run("GET key")).isEqualTo("value");
     }
   }
 
   @Test
   void aRestrictedOperatorTurnsTheFileOnAndOffAndOnlyTheChangeTakesASnapshot() throws Exception {
-    for (Member server : group.servers) {
+    for (Daemon server : group.servers) {
       server.run("ACL SETUSER default -acl");
     }
     assertThat(group.cli("set-server", "save", "3600", "1").status()).isZero();
@@ -108,12 +107,12 @@ final class PersistenceChangeTest {
     assertThat(group.onAll("CONFIG GET appendonly")).containsOnly("appendonly no");
 
     master.run("CONFIG SET " + ON); // As an interrupted run leaves it.
-    eventually(() -> group.cli("status").out().contains("cannot write its first append-only file"));
+    until(() -> group.cli("status").out().contains("cannot write its first append-only file"));
     CliResult other = group.cli("set-server", "slowlog-max-len", "5");
 
     assertThat(other.status()).isEqualTo(6);
     assertThat(other.out()).contains("unsaved");
-    for (Member server : group.servers) {
+    for (Daemon server : group.servers) {
       assertThat(server.file).content().doesNotContain(ON);
     }
   }

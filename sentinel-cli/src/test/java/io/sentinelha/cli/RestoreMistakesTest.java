@@ -1,10 +1,9 @@
 package io.sentinelha.cli;
 
-import static io.sentinelha.cli.SupervisedGroup.eventually;
+import static io.sentinelha.cli.SupervisedGroup.until;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.cli.SupervisedGroup.Member;
 import io.sentinelha.testkit.NeedsRedis;
 import io.sentinelha.testkit.ServerBinary;
 import java.io.IOException;
@@ -35,7 +34,7 @@ final class RestoreMistakesTest {
 
   private Path folder;
   private SupervisedGroup group;
-  private Member master;
+  private Daemon master;
   private String file;
 
   @BeforeAll
@@ -119,7 +118,7 @@ final class RestoreMistakesTest {
 
   @Test
   void theLimitsOfAReplicaCountToo() throws IOException {
-    Member replica = group.replica();
+    Daemon replica = group.replica();
     try {
       replica.run("CONFIG SET maxmemory 1mb");
       assertUntouched(1, "maxmemory on " + replica.address(), file, "--replace", "--yes");
@@ -288,7 +287,7 @@ final class RestoreMistakesTest {
     String stale = folder.resolve("stale.rdb").toString();
     master.run("ACL SETUSER default -psync -sync", "CLIENT KILL TYPE replica");
     try {
-      eventually(() -> "0".equals(master.info().get("connected_slaves")));
+      until(() -> "0".equals(master.info().get("connected_slaves")));
       master.run("SET latest 1");
 
       assertThat(group.cli("backup", stale).err()).contains("add --from " + master.address());

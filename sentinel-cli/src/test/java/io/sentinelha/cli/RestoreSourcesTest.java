@@ -1,10 +1,9 @@
 package io.sentinelha.cli;
 
-import static io.sentinelha.cli.SupervisedGroup.eventually;
+import static io.sentinelha.cli.SupervisedGroup.until;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.cli.SupervisedGroup.Member;
 import io.sentinelha.testkit.NeedsRedis;
 import io.sentinelha.testkit.ServerBinary;
 import java.io.ByteArrayOutputStream;
@@ -31,7 +30,7 @@ final class RestoreSourcesTest {
 
   private Path folder;
   private SupervisedGroup group;
-  private Member master;
+  private Daemon master;
   private Path backup;
 
   /** Has the key "early" in its base, and the key "late" in its incremental file. */
@@ -43,9 +42,8 @@ final class RestoreSourcesTest {
     group = SupervisedGroup.start(folder, Optional.of(ServerBinary.REDIS), "save 3600 1000000");
     master = group.master();
     master.run("SET early 1", "CONFIG SET appendonly yes");
-    eventually(
-        () -> Files.exists(master.file.resolveSibling("appendonlydir/appendonly.aof.manifest")));
-    eventually(() -> "0".equals(master.info().get("aof_rewrite_in_progress")));
+    until(() -> Files.exists(master.file.resolveSibling("appendonlydir/appendonly.aof.manifest")));
+    until(() -> "0".equals(master.info().get("aof_rewrite_in_progress")));
     master.run("MULTI", "INCR late", "INCR late", "EXEC");
     backup = folder.resolve("backup.rdb");
     assertThat(group.cli("backup", backup.toString()).status()).isZero();
@@ -172,7 +170,7 @@ final class RestoreSourcesTest {
   void everyNodeHasSavedWhatWasRestored() throws IOException {
     assertRestored(backup);
 
-    for (Member server : group.servers) {
+    for (Daemon server : group.servers) {
       assertThat(server.file.resolveSibling("dump.rdb"))
           .content(ISO_8859_1)
           .contains("early", "late");

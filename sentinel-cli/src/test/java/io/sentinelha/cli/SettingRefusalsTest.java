@@ -1,6 +1,6 @@
 package io.sentinelha.cli;
 
-import static io.sentinelha.cli.SupervisedGroup.eventually;
+import static io.sentinelha.cli.SupervisedGroup.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.acl.StandardUser;
@@ -30,10 +30,9 @@ final class SettingRefusalsTest {
             "user proxy on >p +get " + StandardUser.PROXY.rulesOnDataNodes(true))) {
       for (String rule : List.of("resetchannels", "-wait", "-info", "off")) {
         // A registration expires, so it may have to be repeated.
-        eventually(
-            () -> change(group, rule).err().contains("the proxy 127.0.0.1:6380 could no longer"));
+        until(() -> change(group, rule).err().contains("the proxy 127.0.0.1:6380 could no longer"));
       }
-      eventually(
+      until(
           () ->
               change(group, "resetpass >q").err().contains("password of the proxy 127.0.0.1:6380"));
       assertThat(change(group, ">q").status()).isZero();
@@ -95,8 +94,7 @@ final class SettingRefusalsTest {
   void aLosslessGroupKeepsRequiringATerm(String level) throws Exception {
     try (SupervisedGroup group = SupervisedGroup.start(directory, Optional.empty())) {
       group.supervisors.get(0).run("SENTINEL SET m write-safety " + level);
-      eventually(
-          () -> !group.onAll("CONFIG GET sync-requires-term").contains("sync-requires-term no"));
+      until(() -> !group.onAll("CONFIG GET sync-requires-term").contains("sync-requires-term no"));
 
       assertThat(group.cli("set-server", "sync-requires-term", "no", "--yes").err())
           .contains("nothing was changed", "lower write-safety");

@@ -1,119 +1,66 @@
 package io.sentinelha.cli;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.sentinelha.core.config.ConfigFile;
-import io.sentinelha.core.config.ConfigSource;
-import io.sentinelha.core.config.ServerSettings;
-import io.sentinelha.core.runtime.Supervisor;
-import io.sentinelha.core.runtime.SupervisorObserver;
-import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
-import io.sentinelha.server.DataServer;
-import io.sentinelha.server.config.ServerConfig;
-import io.sentinelha.testkit.ChildProcess;
-import io.sentinelha.testkit.FreePorts;
 import io.sentinelha.testkit.ServerBinary;
+import io.sentinelha.testkit.TestAuthority;
 import java.io.IOException;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.function.Consumer;
-import java.util.function.IntConsumer;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A master "m" with two replicas, each with a configuration file. The supervisors, and bundled
- * servers, run in this JVM.
+ * Servers, supervisors and proxies, each with a configuration file. All but stock servers run in
+ * this JVM. A test may change the group's shape before {@link #start(int, int)}.
  */
-final class SupervisedGroup implements AutoCloseable {
+public class SupervisedGroup implements AutoCloseable {
 
   private static final int PATIENCE_MILLIS = 120_000;
 
-  /** One process of the group. */
-  final class Member {
-    final int port = FreePorts.next();
-    final Path file;
-    private final Launcher launcher;
-    private Optional<Runnable> stop = Optional.empty();
+  public final Path directory;
+  public final List<Daemon> servers = new ArrayList<>();
+  public final List<Daemon> supervisors = new ArrayList<>();
+  public final List<String> serverLines = new ArrayList<>();
+  public final List<String> supervisorLines = new ArrayList<>();
 
-    private Member(String name, List<String> lines, Launcher launcher) throws Exception {
-      Path home = Files.createDirectories(directory.resolve(name));
-      this.file = home.resolve(name + ".conf");
-      this.launcher = launcher;
-      List<String> all = new ArrayList<>(List.of("bind 127.0.0.1", "port " + port));
-      lines.forEach(line -> all.add(line.replace("{dir}", home.toString())));
-      Files.write(file, all);
-      start();
-    }
+  /**
+   * The master's settings in each supervisor. A stopped server is down at once, and a slow one
+   * never.
+   */
+  public final List<String> settings =
+      new ArrayList<>(
+          List.of(
+              "down-after-milliseconds 600000", "connection-refused-down-after-milliseconds 100"));
 
-    void start() throws Exception {
-      stop = Optional.of(launcher.launch(this));
-    }
+  public String name = "m";
+  public Daemon.Program serverProgram = Daemon.REDIS;
 
-    void stop() {
-      stop.ifPresent(Runnable::run);
-      stop = Optional.empty();
-    }
+  /** The arguments of the AUTH with which the test connects; empty for none. */
+  protected List<String> login = List.of();
 
-    String address() {
-      return "127.0.0.1:" + port;
-    }
+  /** For SENTINEL DEBUG. After a stall of 2 s, a supervisor would refuse switchovers for 30 s. */
+  protected String timers = "tilt-period 1 tilt-trigger 60000";
 
-    RespClient connect() throws IOException {
-      RespClient client = new RespClient(port, PATIENCE_MILLIS);
-      if (!login.isEmpty()) {
-        client.call("AUTH", login.get(0), login.get(1));
-      }
-      return client;
-    }
+  /** With it, all new daemons have TLS with client certificates. */
+  protected Optional<TestAuthority> authority = Optional.empty();
 
-    /** Runs commands whose arguments have no spaces, and returns the last reply as text. */
-    String run(String... commands) throws IOException {
-      try (RespClient client = connect()) {
-        String reply = "";
-        for (String command : commands) {
-          reply = flat(client.call(command.split(" ")));
-        }
-        return reply;
-      }
-    }
+  private final List<Daemon> daemons = new ArrayList<>();
+  private int quorum = 1;
 
-    Map<String, String> info() throws IOException {
-      try (RespClient client = connect()) {
-        return RespClient.info(client.call("INFO"));
-      }
-    }
+  protected SupervisedGroup(Path directory) throws IOException {
+    this.directory = Files.createDirectories(directory);
   }
 
-  private interface Launcher {
-    Runnable launch(Member member) throws Exception;
-  }
-
-  final List<Member> servers = new ArrayList<>();
-  final List<Member> supervisors = new ArrayList<>();
-
-  /** For tests that need more of a supervisor than its port. */
-  Optional<Supervisor> newestSupervisor = Optional.empty();
-
-  /** The user and password with which the test connects; empty for none. */
-  List<String> login;
-
-  private final Path directory;
-
-  private SupervisedGroup(Path directory, List<String> login) {
-    this.directory = directory;
-    this.login = login;
-  }
-
-  /** Starts a group with one supervisor and no passwords. Without a binary, servers are bundled. */
+  /** Starts three servers and one supervisor. Without a binary, the servers are bundled. */
   static SupervisedGroup start(Path directory, Optional<ServerBinary> binary, String... lines)
       throws Exception {
     return start(directory, binary, List.of(lines), 1, List.of(), List.of());
@@ -127,16 +74,14 @@ final class SupervisedGroup implements AutoCloseable {
       List<String> supervisorLines,
       List<String> login)
       throws Exception {
-    SupervisedGroup group = new SupervisedGroup(directory, login);
+    SupervisedGroup group = new SupervisedGroup(directory);
+    group.serverProgram = binary.map(Daemon::stock).orElse(Daemon.BUNDLED);
+    group.serverLines.add("repl-backlog-size 8mb");
+    group.serverLines.addAll(serverLines);
+    group.supervisorLines.addAll(supervisorLines);
+    group.login = login;
     try {
-      for (int i = 0; i < 3; i++) {
-        group.addServer(binary, serverLines);
-      }
-      group.awaitReplication();
-      for (int i = 0; i < supervisorCount; i++) {
-        group.addSupervisor(supervisorCount / 2 + 1, supervisorLines);
-      }
-      group.awaitDiscovery();
+      group.start(3, supervisorCount);
       return group;
     } catch (Exception e) {
       group.close();
@@ -144,77 +89,68 @@ final class SupervisedGroup implements AutoCloseable {
     }
   }
 
-  void addServer(Optional<ServerBinary> binary, List<String> more) throws Exception {
-    List<String> lines =
-        new ArrayList<>(
-            List.of(
-                "dir {dir}",
-                "save \"\"",
-                "repl-diskless-sync-delay 0",
-                "repl-backlog-size 8mb",
-                "enable-debug-command yes"));
-    if (!servers.isEmpty()) {
-      lines.add("replicaof 127.0.0.1 " + servers.get(0).port);
+  public void start(int serverCount, int supervisorCount) throws Exception {
+    while (servers.size() < serverCount) {
+      newServer().start();
     }
-    lines.addAll(more);
-    servers.add(new Member("server" + servers.size(), lines, member -> launch(binary, member)));
+    awaitReplication();
+    quorum = supervisorCount / 2 + 1;
+    for (int i = 0; i < supervisorCount; i++) {
+      newSupervisor().start();
+    }
+    awaitDiscovery();
   }
 
-  private static Runnable launch(Optional<ServerBinary> binary, Member member) throws Exception {
-    String file = member.file.toString();
-    if (binary.isEmpty()) {
-      return DataServer.start(ServerConfig.of(List.of(file)), status -> {})::close;
+  /** Writes the file of a daemon that is no member yet, and does not start it. */
+  public Daemon newDaemon(Daemon.Program program) throws IOException {
+    Daemon daemon = new Daemon(this, program).with("bind 127.0.0.1");
+    daemons.add(daemon);
+    if (authority.isEmpty()) {
+      return daemon.with("port " + daemon.port);
     }
-    return ChildProcess.listening(
-            List.of(binary.get().path(), file), member.port, member.file.resolveSibling("log"))
-        ::close;
+    Path certificate = authority.get().certificateFile();
+    return daemon.with(
+        "port 0",
+        "tls-port " + daemon.port,
+        "tls-replication yes",
+        "tls-ca-cert-file " + certificate,
+        "tls-cert-file " + certificate,
+        "tls-key-file " + authority.get().keyFile());
   }
 
-  private void addSupervisor(int quorum, List<String> more) throws Exception {
-    List<String> lines = new ArrayList<>();
-    lines.add("sentinel monitor m 127.0.0.1 " + servers.get(0).port + " " + quorum);
-    // A stopped server is replaced at once, and a slow one never.
-    lines.add("sentinel down-after-milliseconds m 60000");
-    lines.add("sentinel connection-refused-down-after-milliseconds m 100");
-    lines.addAll(more);
-    Member supervisor =
-        new Member(
-            "supervisor" + supervisors.size(),
-            lines,
-            member -> {
-              ConfigSource source = ConfigSource.fromArguments(List.of(member.file.toString()));
-              ConfigFile file = ConfigFile.open(source, Supervisor::newId);
-              Supervisor started = Supervisor.start(file, SupervisorObserver.NONE, new Owner());
-              newestSupervisor = Optional.of(started);
-              return started::close;
-            });
+  public Daemon newLoneServer() throws IOException {
+    return newDaemon(serverProgram)
+        .with("dir {dir}", "save \"\"", "repl-diskless-sync-delay 0", "enable-debug-command yes")
+        .with(serverLines.toArray(String[]::new));
+  }
+
+  public Daemon newServer() throws IOException {
+    Daemon server = newLoneServer();
+    servers.add(server);
+    return servers.size() == 1 ? server : server.with("replicaof 127.0.0.1 " + server(0).port);
+  }
+
+  public Daemon newSupervisor() throws IOException {
+    Daemon supervisor =
+        newDaemon(Daemon.SUPERVISOR)
+            .with(
+                "sentinel monitor %s 127.0.0.1 %d %d"
+                    .formatted(quotedName(), server(0).port, quorum));
+    for (String setting : settings) {
+      String[] parts = setting.split(" ", 2);
+      supervisor.with("sentinel %s %s %s".formatted(parts[0], quotedName(), parts[1]));
+    }
     supervisors.add(supervisor);
-    // After a stall of 2 s, it would refuse switchovers for 30 s.
-    assertThat(supervisor.run("SENTINEL DEBUG tilt-period 1 tilt-trigger 60000")).isEqualTo("OK");
+    return supervisor.with(supervisorLines.toArray(String[]::new));
   }
 
-  private record Owner() implements Supervisor.Owner {
-    @Override
-    public String version() {
-      return "test";
-    }
-
-    @Override
-    public void shutDown() {}
-
-    @Override
-    public IntConsumer exit() {
-      return status -> {};
-    }
-
-    @Override
-    public Consumer<ServerSettings.LogLevel> logLevel() {
-      return level -> {};
-    }
+  protected String quotedName() {
+    return '"' + name.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
   }
 
-  static void eventually(Callable<Boolean> condition) {
+  static void until(Callable<Boolean> condition) {
     await()
+        .dontCatchUncaughtExceptions()
         .atMost(Duration.ofMillis(PATIENCE_MILLIS))
         .pollDelay(Duration.ZERO)
         .pollInterval(Duration.ofMillis(20))
@@ -224,11 +160,11 @@ final class SupervisedGroup implements AutoCloseable {
 
   /** Waits until every running replica has the writes of the master. */
   void awaitReplication() {
-    eventually(
+    until(
         () -> {
-          Member master = master();
+          Daemon master = master();
           Map<String, String> wanted = master.info();
-          for (Member server : running().stream().filter(s -> !s.equals(master)).toList()) {
+          for (Daemon server : running().stream().filter(s -> !s.equals(master)).toList()) {
             Map<String, String> info = server.info();
             if (!"up".equals(info.get("master_link_status"))
                 || !wanted.getOrDefault("master_replid", "").equals(info.get("master_replid"))
@@ -245,64 +181,103 @@ final class SupervisedGroup implements AutoCloseable {
   }
 
   /** Waits until every supervisor is connected to all servers and peers. */
-  void awaitDiscovery() {
-    for (Member supervisor : supervisors) {
-      eventually(
+  public void awaitDiscovery() {
+    for (Daemon supervisor : supervisors) {
+      until(
           () -> {
-            // STATUS makes the supervisor ask for INFO now.
-            String replicas = supervisor.run("SENTINEL STATUS m", "SENTINEL REPLICAS m");
-            String peers = supervisor.run("SENTINEL SENTINELS m");
-            return replicas.split("master-link-status ok", -1).length == servers.size()
-                && peers.split("flags sentinel ", -1).length == supervisors.size()
-                && supervisor.run("SENTINEL MASTER m").contains("flags master ")
-                && !replicas.matches("(?s).*(s_down|disconnected).*");
+            try (RespClient client = supervisor.connect()) {
+              // STATUS makes the supervisor ask for INFO now.
+              client.call("SENTINEL", "STATUS", name);
+              Map<String, String> master =
+                  RespClient.toMap(client.call("SENTINEL", "MASTER", name));
+              return "master".equals(master.get("flags"))
+                  && connected(client, "REPLICAS") == servers.size() - 1
+                  && connected(client, "SENTINELS") == supervisors.size() - 1;
+            }
           });
     }
   }
 
-  List<Member> running() {
-    return servers.stream().filter(server -> server.stop.isPresent()).toList();
+  private long connected(RespClient supervisor, String kind) throws IOException {
+    return RespClient.elements(supervisor.call("SENTINEL", kind, name)).stream()
+        .map(RespClient::toMap)
+        .filter(
+            one ->
+                one.getOrDefault("flags", "").matches("slave|sentinel")
+                    && one.getOrDefault("master-link-status", "ok").equals("ok"))
+        .count();
   }
 
-  Member master() throws IOException {
+  /** Server 0 is the first master. */
+  public Daemon server(int index) {
+    return servers.get(index);
+  }
+
+  public Daemon supervisor(int index) {
+    return supervisors.get(index);
+  }
+
+  List<Daemon> running() {
+    return servers.stream().filter(Daemon::isRunning).toList();
+  }
+
+  Daemon master() throws IOException {
     if (supervisors.isEmpty()) {
-      return servers.get(0);
+      return server(0);
     }
-    String address = supervisors.get(0).run("SENTINEL GET-MASTER-ADDR-BY-NAME m");
+    String address = supervisor(0).run("SENTINEL GET-MASTER-ADDR-BY-NAME " + name);
     return servers.stream().filter(s -> address.endsWith(" " + s.port)).findFirst().orElseThrow();
   }
 
-  Member replica() throws IOException {
-    Member master = master();
+  Daemon replica() throws IOException {
+    Daemon master = master();
     return running().stream().filter(server -> !server.equals(master)).findFirst().orElseThrow();
   }
 
   /** The replies of all running servers to a command. */
   List<String> onAll(String... commands) throws IOException {
     List<String> replies = new ArrayList<>();
-    for (Member server : running()) {
+    for (Daemon server : running()) {
       replies.add(server.run(commands));
     }
     return replies;
   }
 
-  /** Runs {@code sentinel COMMAND m ARGUMENTS} against the first supervisor. */
-  CliResult cli(String command, String... arguments) {
-    return CliResult.of(
-        Stream.concat(
-                Stream.of(command, "m", "-p", "" + supervisors.get(0).port), Stream.of(arguments))
-            .toArray(String[]::new));
+  /** Logs in where that is needed; other daemons refuse AUTH, and serve the client regardless. */
+  public RespClient connect(int port) throws IOException {
+    Socket socket = RespClient.connect("127.0.0.1", port, PATIENCE_MILLIS);
+    RespClient client = new RespClient(secured(socket, port), PATIENCE_MILLIS);
+    if (!login.isEmpty()) {
+      client.call(Stream.concat(Stream.of("AUTH"), login.stream()).toArray(String[]::new));
+    }
+    return client;
   }
 
-  private static String flat(RespValue reply) {
-    return reply instanceof RespValue.Array array
-        ? array.items().stream().map(SupervisedGroup::flat).collect(Collectors.joining(" "))
-        : RespClient.text(reply);
+  private Socket secured(Socket socket, int port) throws IOException {
+    if (authority.isEmpty()) {
+      return socket;
+    }
+    try {
+      return authority
+          .get()
+          .context(authority.get())
+          .getSocketFactory()
+          .createSocket(socket, "127.0.0.1", port, true);
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /** Runs {@code sentinel COMMAND NAME ARGUMENTS} against the first supervisor. */
+  CliResult cli(String command, String... arguments) {
+    return CliResult.of(
+        Stream.concat(Stream.of(command, name, "-p", "" + supervisor(0).port), Stream.of(arguments))
+            .toArray(String[]::new));
   }
 
   @Override
   public void close() {
-    supervisors.forEach(Member::stop);
-    servers.forEach(Member::stop);
+    supervisors.forEach(Daemon::stop);
+    daemons.forEach(Daemon::stop);
   }
 }

@@ -1,10 +1,9 @@
 package io.sentinelha.cli;
 
-import static io.sentinelha.cli.SupervisedGroup.eventually;
+import static io.sentinelha.cli.SupervisedGroup.until;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.cli.SupervisedGroup.Member;
 import io.sentinelha.core.runtime.Supervisor;
 import io.sentinelha.metrics.HttpApi;
 import io.sentinelha.metrics.HttpAuthorizer;
@@ -40,23 +39,23 @@ final class SwitchoverEntrancesTest {
   private final int httpPort = FreePorts.next();
   private SupervisedGroup group;
   private HttpEndpoint http;
-  private Member supervisor;
-  private Member master;
-  private Member unsafe;
+  private Daemon supervisor;
+  private Daemon master;
+  private Daemon unsafe;
 
   @BeforeEach
   void start(@TempDir Path directory) throws Exception {
     // A failover must not move the master in place of its handover.
     List<String> lines = List.of("sentinel connection-refused-down-after-milliseconds m 0");
     group = SupervisedGroup.start(directory, Optional.empty(), List.of(), 1, lines, List.of());
-    http = serve(group.newestSupervisor.orElseThrow(), directory.resolve("token"));
+    http = serve(group.supervisor(0).asSupervisor(), directory.resolve("token"));
     supervisor = group.supervisors.get(0);
     master = group.servers.get(0);
     unsafe = group.servers.get(1);
     group.servers.get(2).run("CONFIG SET replica-priority 0");
     master.run("ACL SETUSER app on >secret ~* +@all");
     set("node-zones " + unsafe.address() + "=b");
-    eventually(() -> group.cli("what-if").out().contains("priority 0"));
+    until(() -> group.cli("what-if").out().contains("priority 0"));
   }
 
   private HttpEndpoint serve(Supervisor running, Path tokenFile) throws IOException {
@@ -107,7 +106,7 @@ final class SwitchoverEntrancesTest {
 
   @Test
   void theCommandDoesNotNameTheReplicaThatACrashWouldPromote() {
-    eventually(() -> group.cli("what-if").status() == 0);
+    until(() -> group.cli("what-if").status() == 0);
 
     assertThat(group.cli("switchover", "--force", "--yes").out())
         .contains("takes over")
@@ -137,7 +136,7 @@ final class SwitchoverEntrancesTest {
   private void awaitSettled() {
     group.awaitReplication();
     group.awaitDiscovery();
-    eventually(() -> supervisor.run("SENTINEL CAN-STOP m").startsWith("verdict yes"));
+    until(() -> supervisor.run("SENTINEL CAN-STOP m").startsWith("verdict yes"));
   }
 
   private String command(String... options) {
@@ -151,15 +150,17 @@ final class SwitchoverEntrancesTest {
 
   private String failBack() throws IOException {
     set("failback-after 1000 failback-node " + unsafe.address());
-    eventually(() -> group.master().equals(unsafe));
+    until(() -> group.master().equals(unsafe));
     set("failback-node " + master.address() + " failback-after 3600000");
     return "";
   }
 
   private String shutDownMaster() throws IOException {
+    // Each change of role ends the subscription through which the master asks for its handover.
+    until(() -> master.run("PUBSUB NUMSUB __sentinel__:hello").endsWith(" 1"));
     try (RespClient client = master.connect()) {
       client.send("SHUTDOWN", "NOSAVE");
-      eventually(() -> group.master().equals(unsafe));
+      until(() -> group.master().equals(unsafe));
     }
     return "";
   }

@@ -24,6 +24,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.cli.CliResult;
+import io.sentinelha.cli.Daemon;
 import io.sentinelha.core.acl.StandardUser;
 import io.sentinelha.resp.client.RespClient;
 import java.nio.file.Files;

@@ -20,6 +20,7 @@ import static io.sentinelha.core.status.FindingCode.START_WAITS;
 import static io.sentinelha.core.status.FindingCode.WRITES_REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.cli.Daemon;
 import io.sentinelha.resp.client.RespClient;
 
 /** A master that refuses writes, refuses the supervisors, or is down. */

@@ -4,16 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.sentinelha.cli.CliResult;
+import io.sentinelha.cli.Daemon;
+import io.sentinelha.cli.SupervisedGroup;
 import io.sentinelha.core.acl.StandardUser;
 import io.sentinelha.core.status.FindingCode;
-import io.sentinelha.resp.client.RespClient;
 import io.sentinelha.testkit.TestAuthority;
 import java.io.IOException;
-import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -21,47 +20,31 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The group of one case. A case may change its shape before {@link #start}. Its name, its password
- * and the path of its profile all need quotes in a shell.
+ * The group of one case. Its name, its password and the path of its profile all need quotes in a
+ * shell.
  */
-final class RemedyGroup implements AutoCloseable {
+final class RemedyGroup extends SupervisedGroup {
 
   static final String PASSWORD = "pa$$;w*rd";
 
   private static final Duration PATIENCE =
       Duration.ofSeconds(Integer.getInteger("remedies.seconds", 120));
 
-  final Path directory;
-  final List<Daemon> servers = new ArrayList<>();
-  final List<Daemon> supervisors = new ArrayList<>();
-  final List<String> serverLines =
-      new ArrayList<>(List.of("requirepass " + PASSWORD, "masterauth " + PASSWORD));
-  final List<String> supervisorLines = new ArrayList<>();
-
-  /**
-   * The master's settings in each supervisor. A stopped server is down at once, and a slow one
-   * never.
-   */
-  final List<String> settings =
-      new ArrayList<>(
-          List.of(
-              "auth-pass " + PASSWORD,
-              "down-after-milliseconds 600000",
-              "connection-refused-down-after-milliseconds 100"));
-
   final Set<FindingCode> ended = EnumSet.noneOf(FindingCode.class);
 
-  String name = "-it's;$HOME&(é)";
-  Daemon.Program serverProgram = Daemon.REDIS;
   boolean hasPaused;
 
-  private final List<Daemon> daemons = new ArrayList<>();
   private final Path profile;
-  private Optional<TestAuthority> authority = Optional.empty();
-  private int quorum = 1;
 
   RemedyGroup(Path directory) throws IOException {
-    this.directory = Files.createDirectories(directory);
+    super(directory);
+    name = "-it's;$HOME&(é)";
+    login = List.of(PASSWORD);
+    // The supervisors find each other sooner.
+    timers += " publish-period 500 info-period 1000";
+    serverLines.addAll(
+        List.of("repl-ping-replica-period 1", "requirepass " + PASSWORD, "masterauth " + PASSWORD));
+    settings.add("auth-pass " + PASSWORD);
     this.profile = Files.createTempFile(directory, "Jo's $saved ", " login");
     Files.write(profile, List.of("server-password " + PASSWORD));
   }
@@ -105,90 +88,6 @@ final class RemedyGroup implements AutoCloseable {
     start(3, 1);
   }
 
-  void start(int serverCount, int supervisorCount) throws Exception {
-    while (servers.size() < serverCount) {
-      newServer().start();
-    }
-    servers.stream().skip(1).forEach(replica -> replica.awaitInfo("master_link_status:up"));
-    quorum = supervisorCount / 2 + 1;
-    for (int i = 0; i < supervisorCount; i++) {
-      newSupervisor().start();
-    }
-    awaitDiscovery();
-  }
-
-  void awaitDiscovery() {
-    for (Daemon supervisor : supervisors) {
-      eventually(
-          () -> {
-            assertThat(connected(supervisor, "REPLICAS")).isEqualTo(servers.size() - 1);
-            assertThat(connected(supervisor, "SENTINELS")).isEqualTo(supervisors.size() - 1);
-          });
-    }
-  }
-
-  private long connected(Daemon supervisor, String kind) throws Exception {
-    try (RespClient client = supervisor.connect()) {
-      return RespClient.elements(client.call("SENTINEL", kind, name)).stream()
-          .map(RespClient::toMap)
-          .filter(
-              one ->
-                  one.getOrDefault("flags", "").matches("slave|sentinel")
-                      && one.getOrDefault("master-link-status", "ok").equals("ok"))
-          .count();
-    }
-  }
-
-  /** Writes the file of a daemon that is no member yet, and does not start it. */
-  Daemon newDaemon(Daemon.Program program) throws IOException {
-    Daemon daemon = new Daemon(this, program).with("bind 127.0.0.1");
-    daemons.add(daemon);
-    if (authority.isEmpty()) {
-      return daemon.with("port " + daemon.port);
-    }
-    Path certificate = authority.get().certificateFile();
-    return daemon.with(
-        "port 0",
-        "tls-port " + daemon.port,
-        "tls-replication yes",
-        "tls-ca-cert-file " + certificate,
-        "tls-cert-file " + certificate,
-        "tls-key-file " + authority.get().keyFile());
-  }
-
-  Daemon newLoneServer() throws IOException {
-    Daemon server = newDaemon(serverProgram);
-    return server
-        .with(
-            "dir " + server.home,
-            "save \"\"",
-            "repl-diskless-sync-delay 0",
-            "repl-ping-replica-period 1",
-            "enable-debug-command yes")
-        .with(serverLines.toArray(String[]::new));
-  }
-
-  Daemon newServer() throws IOException {
-    Daemon server = newLoneServer();
-    servers.add(server);
-    return servers.size() == 1 ? server : server.with("replicaof 127.0.0.1 " + server(0).port);
-  }
-
-  Daemon newSupervisor() throws IOException {
-    Daemon supervisor =
-        newDaemon(Daemon.SUPERVISOR).with("sentinel monitor " + monitored(server(0)));
-    for (String setting : settings) {
-      String[] parts = setting.split(" ", 2);
-      supervisor.with("sentinel %s %s %s".formatted(parts[0], quotedName(), parts[1]));
-    }
-    supervisors.add(supervisor);
-    return supervisor.with(supervisorLines.toArray(String[]::new));
-  }
-
-  private String monitored(Daemon master) {
-    return "%s 127.0.0.1 %d %d".formatted(quotedName(), master.port, quorum);
-  }
-
   Daemon newProxy() throws IOException {
     return newDaemon(Daemon.PROXY)
         .with(
@@ -197,19 +96,6 @@ final class RemedyGroup implements AutoCloseable {
             "masterauth " + PASSWORD,
             "io-threads 1",
             "server-timeout 60000");
-  }
-
-  private String quotedName() {
-    return '"' + name.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
-  }
-
-  /** Server 0 is the first master. */
-  Daemon server(int index) {
-    return servers.get(index);
-  }
-
-  Daemon supervisor(int index) {
-    return supervisors.get(index);
   }
 
   void onServers(String... commands) throws Exception {
@@ -225,24 +111,7 @@ final class RemedyGroup implements AutoCloseable {
     }
   }
 
-  /** Logs in where that is needed; other daemons refuse AUTH, and serve the client regardless. */
-  RespClient connect(int port) throws Exception {
-    int millis = (int) PATIENCE.toMillis();
-    Socket socket = RespClient.connect("127.0.0.1", port, millis);
-    if (authority.isPresent()) {
-      socket =
-          authority
-              .get()
-              .context(authority.get())
-              .getSocketFactory()
-              .createSocket(socket, "127.0.0.1", port, true);
-    }
-    RespClient client = new RespClient(socket, millis);
-    client.call("AUTH", PASSWORD);
-    return client;
-  }
-
-  private CliResult cli(Stream<String> words) {
+  private CliResult withProfile(Stream<String> words) {
     return CliResult.of(
         Stream.concat(
                 words, Stream.of("-h", supervisor(0).address(), "--profile", profile.toString()))
@@ -250,12 +119,12 @@ final class RemedyGroup implements AutoCloseable {
   }
 
   CliResult doctor(String... options) {
-    return cli(Stream.concat(Stream.of("doctor"), Stream.of(options)));
+    return withProfile(Stream.concat(Stream.of("doctor"), Stream.of(options)));
   }
 
   /** Runs a command for this master, whose words are separated by spaces. */
   CliResult attempt(String line) {
-    return cli(Stream.of((line + " --master=" + name).split(" ")));
+    return withProfile(Stream.of((line + " --master=" + name).split(" ")));
   }
 
   void run(String line) {
@@ -287,11 +156,5 @@ final class RemedyGroup implements AutoCloseable {
 
   Shown see(FindingCode code, String text) {
     return new Shown(this, code, text);
-  }
-
-  @Override
-  public void close() {
-    supervisors.forEach(Daemon::stop);
-    daemons.forEach(Daemon::stop);
   }
 }

@@ -22,6 +22,7 @@ import static io.sentinelha.core.status.FindingCode.UNCHECKED;
 import static io.sentinelha.core.status.FindingCode.WRITES_WOULD_FAIL;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.cli.Daemon;
 import io.sentinelha.resp.client.RespClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -188,7 +189,7 @@ final class ReplicaCases {
 
   @Ends(value = LOGIN_MISSING, slow = true)
   static void firstPassword(RemedyGroup group) throws Exception {
-    group.serverLines.clear();
+    group.serverLines.removeIf(line -> line.endsWith(RemedyGroup.PASSWORD));
     group.settings.removeIf(setting -> setting.startsWith("auth-pass"));
     group.start();
     group.onServers("CONFIG SET requirepass " + RemedyGroup.PASSWORD);

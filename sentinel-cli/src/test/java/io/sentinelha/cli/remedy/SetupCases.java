@@ -16,6 +16,7 @@ import static io.sentinelha.core.status.FindingCode.ZONE_UNKNOWN;
 import static io.sentinelha.core.status.FindingCode.ZONE_WITHOUT_REPLICA;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.cli.Daemon;
 import java.util.List;
 
 /** Weak points of a group's priorities, guard and zones. */

@@ -18,6 +18,7 @@ import static io.sentinelha.core.status.FindingCode.STANDBY_WRITABLE;
 import static io.sentinelha.core.status.FindingCode.STANDBY_WRONG_SOURCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.cli.Daemon;
 import io.sentinelha.group.Ports;
 import io.sentinelha.quorum.standby.WriteStop;
 import java.nio.file.Files;

@@ -37,6 +37,7 @@ import static io.sentinelha.core.status.FindingCode.ZONE_MAJORITY;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.cli.Daemon;
 import io.sentinelha.group.Ports;
 import io.sentinelha.resp.client.RespClient;
 import io.sentinelha.testkit.ChildProcess;

@@ -10,6 +10,7 @@ import static io.sentinelha.core.status.FindingCode.TLS_NAMES_UNCHECKED;
 import static io.sentinelha.core.status.FindingCode.TLS_RECONNECT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.cli.Daemon;
 import io.sentinelha.core.status.FindingCode;
 import io.sentinelha.group.Ports;
 import io.sentinelha.resp.client.RespClient;
