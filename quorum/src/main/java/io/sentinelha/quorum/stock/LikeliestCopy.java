@@ -3,6 +3,7 @@ package io.sentinelha.quorum.stock;
 import io.sentinelha.quorum.history.ReplicationPosition;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Guesses which server has the most, for an operator who forces a failover. No automatic decision
@@ -10,10 +11,27 @@ import java.util.Optional;
  */
 public record LikeliestCopy(Facts facts) {
 
-  /** The best of all fenced servers; among equal ones, one that is eligible. */
+  /**
+   * The server whose data the group goes on from; empty if no server is eligible. One that is not
+   * eligible would overwrite the next master, so it counts only if it is provably ahead. An
+   * operator can therefore rule out a stale copy by its priority.
+   */
   public Optional<Server> find() {
+    return best(this::isEligible).flatMap(next -> best(s -> isEligible(s) || isAhead(s, next)));
+  }
+
+  private boolean isAhead(Server one, Server other) {
+    Proofs proofs = new Proofs(facts);
+    return other.hasData()
+        ? proofs.covers(one, other) && !proofs.covers(other, one)
+        : one.hasData();
+  }
+
+  /** Among equal ones, one that is eligible. */
+  private Optional<Server> best(Predicate<Server> condition) {
     Proofs proofs = new Proofs(facts);
     return facts.fenced().stream()
+        .filter(condition)
         .max(
             Comparator.<Server, Boolean>comparing(server -> proofs.of(server).isPresent())
                 .thenComparing(server -> !server.hasSkippedWrites())
@@ -23,7 +41,12 @@ public record LikeliestCopy(Facts facts) {
                     s -> facts.fenced().stream().filter(o -> proofs.covers(s, o)).count())
                 .thenComparingLong(s -> s.position().map(ReplicationPosition::offset).orElse(0L))
                 .thenComparingLong(server -> server.position().isEmpty() ? server.keys() : 0)
+                .thenComparing(Server::hasData)
                 .thenComparingInt(this::preference));
+  }
+
+  private boolean isEligible(Server server) {
+    return facts.eligible().contains(server.address());
   }
 
   private boolean isMasterWithKeys(Server server) {

@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
       "Use this when the master is down and automatic failover does not happen. Writes"
           + " that no replica received are lost; for a healthy master use 'sentinel"
           + " switchover'. Asks for confirmation on a terminal. A lossless group still needs the"
-          + " votes of a majority of the supervisors."
+          + " votes of a majority of the supervisors. To rule out a server, stop it first."
     },
     exitCodeList = {
       ClientCommand.NO_SUCH_MASTER,
@@ -62,7 +62,20 @@ public final class FailoverCommand extends ClientCommand {
     } while (!change.hasMoved() && (!catchUp.isOver() || isInProgress(name)));
     if (!change.hasMoved() && !change.isPromotedAgain()) {
       throw new CommandFailedException(
-          "the failover was aborted; run 'sentinel explain' to see why");
+          "the failover was aborted" + reason(name) + "; 'sentinel explain' has the details");
+    }
+  }
+
+  /** An abort can leave a copy running, after which the group fails over automatically. */
+  private String reason(String name) {
+    try {
+      return target.request("HISTORY", name, "COUNT", "1").maps().stream()
+          .filter(record -> "aborted".equals(record.get("outcome")))
+          .map(record -> ": " + record.getOrDefault("reason", ""))
+          .findFirst()
+          .orElse("");
+    } catch (CommandFailedException e) {
+      return ""; // Redis Sentinel has no history.
     }
   }
 

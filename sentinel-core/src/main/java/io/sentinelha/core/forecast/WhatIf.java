@@ -98,8 +98,29 @@ public final class WhatIf {
         tiltMillis(view, now),
         end.obstacle(),
         peers,
-        inOrderOf(master, end.verdicts(), now),
+        inOrderOf(master, verdicts(master, end), now),
         "");
+  }
+
+  /** The usual ranking says nothing about the choice that ends the wait of a lossless group. */
+  private static List<Verdict> verdicts(PrimaryView master, DryRun.End end) {
+    if (master.stock().isEmpty()
+        || !master.node().isDown()
+        || end.stage() == DryRun.Stage.PROMOTED) {
+      return end.verdicts();
+    }
+    return end.verdicts().stream()
+        .map(
+            usual ->
+                master.replicas().stream()
+                        .filter(replica -> replica.address().equals(usual.replica()))
+                        .anyMatch(replica -> replica.isDown() || replica.priority() == 0)
+                    ? usual
+                    : new Verdict(
+                        usual.replica(),
+                        Verdict.Judgement.PASSED_OVER,
+                        "not shown to have every acknowledged write"))
+        .toList();
   }
 
   private static Outcome outcome(

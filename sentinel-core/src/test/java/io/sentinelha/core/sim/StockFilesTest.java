@@ -1,13 +1,18 @@
 package io.sentinelha.core.sim;
 
+import static io.sentinelha.core.sim.SimulationRun.MASTER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.engine.EngineReply;
+import io.sentinelha.core.forecast.Forecast;
+import io.sentinelha.core.forecast.WhatIf;
 import io.sentinelha.core.sim.SimulatedDataServer.StartupData;
 import io.sentinelha.quorum.stock.Obstacle;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Append-only files that are incomplete or have no keys, in a lossless group of Redis servers. */
 final class StockFilesTest {
@@ -123,6 +128,66 @@ final class StockFilesTest {
 
     group.writes.assertNoneIsAcknowledgedFor(15_000);
     group.writes.assertAllAreOn(second);
+    assertThat(group.obstacle()).contains(Obstacle.COPIES_UNORDERED);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void anOperatorRulesOutAStaleCopyByItsPriority(boolean hasKeptRunning) {
+    onlySecondHasTheLastWrite(hasKeptRunning);
+    assertThat(group.stock().outage().orElseThrow().keptByForce()).contains(third.address);
+
+    assertThat(
+            WhatIf.of(world.supervisor(1).view(), MASTER, world.scheduler.now())
+                .orElseThrow()
+                .replicas())
+        .extracting(Forecast.ReplicaForecast::reason)
+        .containsOnly("not shown to have every acknowledged write");
+
+    third.setPriority(0);
+    world.run(11_000);
+    assertThat(group.stock().outage().orElseThrow().keptByForce()).contains(second.address);
+    group.forceFailover();
+
+    group.writes.assertAllSurvive();
+    assertThat(group.events()).doesNotContain("+slave-copies");
+  }
+
+  @Test
+  void aForcedFailoverDoesNotPromoteANewDiskOverReplicasOfPriorityZero() {
+    world.servers().forEach(SimulatedHost::kill);
+    first.restart(StartupData.EMPTY);
+    for (SimulatedDataServer replica : List.of(second, third)) {
+      replica.restart();
+      replica.setPriority(0);
+    }
+    group.writes.assertNoneIsAcknowledgedFor(11_000);
+
+    group.forceFailover();
+    group.awaitEvent("+slave-copies");
+    world.run(10_000);
+    // The file of the other replica still cannot be compared.
+    group.forceFailover();
+    world.runUntil("the master has its role again", first::isMaster, 30_000);
+
+    group.writes.assertAllAreOn(first);
+  }
+
+  /** The third has more keys, the second has restarted, and the first has lost its disk. */
+  private void onlySecondHasTheLastWrite(boolean doesThirdKeepRunning) {
+    first.addExpiringKeys(50);
+    world.run(1_000);
+    world.network.cut(first, third);
+    first.expire(50);
+    group.writes.writeUntilAcknowledged(first);
+    List<SimulatedDataServer> replicas =
+        doesThirdKeepRunning ? List.of(second) : List.of(second, third);
+    first.kill();
+    replicas.forEach(SimulatedHost::kill);
+    world.network.heal();
+    first.restart(StartupData.EMPTY);
+    replicas.forEach(SimulatedHost::restart);
+    group.writes.assertNoneIsAcknowledgedFor(5_000);
     assertThat(group.obstacle()).contains(Obstacle.COPIES_UNORDERED);
   }
 

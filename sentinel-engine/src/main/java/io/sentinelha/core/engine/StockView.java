@@ -31,7 +31,12 @@ public record StockView(
   /**
    * @param needsOperator whether no answer of any server would end it
    * @param servers those that the obstacle is about
+   * @param keptByForce the server whose data a forced failover would go on from
    */
   public record Wait(
-      Obstacle obstacle, boolean needsOperator, List<Endpoint> servers, String text) {}
+      Obstacle obstacle,
+      boolean needsOperator,
+      List<Endpoint> servers,
+      Optional<Endpoint> keptByForce,
+      String text) {}
 }

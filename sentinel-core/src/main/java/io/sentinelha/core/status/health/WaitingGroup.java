@@ -40,12 +40,16 @@ final class WaitingGroup {
   private static Remedy remedy(MasterFacts facts, StockView.Wait wait) {
     String servers =
         wait.servers().stream().map(Endpoint::toString).collect(Collectors.joining(" and "));
-    String force = "To promote a server now, which may lose acknowledged writes";
+    String now =
+        wait.keptByForce()
+            .map(server -> "To keep the data of " + server + " now, erase the other copies, and ")
+            .orElse("To promote a server now, and ");
+    String force = now + "perhaps lose acknowledged writes";
     String text =
         switch (wait.obstacle()) {
           case SERVER_MISSING ->
-              "start or reconnect %s with its data, which loses nothing. To promote a server now, and lose the acknowledged writes that are left only on %s"
-                  .formatted(servers, servers);
+              "start or reconnect %s with its data, which loses nothing. %slose the acknowledged writes that are left only on %s"
+                  .formatted(servers, now, servers);
           case FILE_REWRITE ->
               "wait for the rewrite, which loses nothing; if it fails, free disk space on "
                   + servers
@@ -63,7 +67,7 @@ final class WaitingGroup {
           case COPIES_UNORDERED ->
               "copy the data directories of "
                   + servers
-                  + ", because the others will be overwritten. "
+                  + ". Then compare their data: see 'Choose a server' in the manual's lossless-redis.md. "
                   + force;
         };
     return Remedy.of(text).withLastResort(facts.commands().sentinel("failover"));

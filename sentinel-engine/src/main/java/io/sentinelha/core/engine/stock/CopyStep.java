@@ -44,7 +44,7 @@ record CopyStep(EngineContext ctx, MonitoredMaster master) {
           .abort(
               EventName.ABORT_NO_GOOD_SLAVE,
               ctx.announced(source.address)
-                  + " has the last writes, but may not be the master, so "
+                  + " has later writes, but is not allowed to be the master, so "
                   + ctx.announced(target.address)
                   + " copies them first");
     }
@@ -70,16 +70,24 @@ record CopyStep(EngineContext ctx, MonitoredMaster master) {
   private boolean feedsAnother(DataNode source) {
     return source.isReachable()
         && !source.info().isReplica()
+        && (hasFollower(source) || awaitsInfoSincePromotion(source));
+  }
+
+  /** The source's INFO can arrive before that of the server which copies it. */
+  private boolean awaitsInfoSincePromotion(DataNode source) {
+    return !ctx.isDue(source.role.since + Timings.UNATTENDED_SWITCH)
         && master.nodes().stream()
-            .filter(
-                n ->
-                    n.link.isOpen()
-                        && n.info().isReplica()
-                        && n.info().replicatesFrom(source.address))
-            .filter(n -> !(n.info().isLinked() && n.data().hasIdOf(source.data())))
-            .anyMatch(
-                n ->
-                    source.info().attached().contains(n.address)
-                        || ctx.now < n.role.followsSince + Timings.UNATTENDED_SWITCH);
+            .anyMatch(n -> n.link.isOpen() && n.info().receivedAt() < source.role.since);
+  }
+
+  private boolean hasFollower(DataNode source) {
+    return master.nodes().stream()
+        .filter(
+            n -> n.link.isOpen() && n.info().isReplica() && n.info().replicatesFrom(source.address))
+        .filter(n -> !(n.info().isLinked() && n.data().hasIdOf(source.data())))
+        .anyMatch(
+            n ->
+                source.info().attached().contains(n.address)
+                    || ctx.now < n.role.followsSince + Timings.UNATTENDED_SWITCH);
   }
 }

@@ -79,7 +79,7 @@ record FenceStage(EngineContext ctx, MonitoredMaster master) {
     }
   }
 
-  /** A server that may not be the master still passes on what it has. */
+  /** A server that may not be the master still passes on what it provably has beyond the next. */
   private void force(FencingServers stage, Facts facts) {
     Optional<Server> likeliest = new LikeliestCopy(facts).find();
     Optional<String> target =

@@ -12,6 +12,7 @@ import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.SelectionContext;
 import io.sentinelha.quorum.stock.Decision;
 import io.sentinelha.quorum.stock.Facts;
+import io.sentinelha.quorum.stock.LikeliestCopy;
 import io.sentinelha.quorum.stock.Obstacle;
 import io.sentinelha.quorum.stock.Proof;
 import io.sentinelha.quorum.stock.Proofs;
@@ -26,7 +27,11 @@ import java.util.stream.Collectors;
 record Verdicts(EngineContext ctx, MonitoredMaster master) {
 
   static String passed(Proof proof) {
-    return "passed the lossless check, because " + proof.text();
+    // The other proofs rest on files, which may be shorter than they should be.
+    boolean isCertain = proof == Proof.WITNESSES || proof == Proof.RUNNING_MASTER;
+    return "passed the lossless check, because "
+        + proof.text()
+        + (isCertain ? ". Only unconfirmed writes can be missing" : "");
   }
 
   /** Notes for each replica why it was chosen or was not. */
@@ -100,7 +105,10 @@ record Verdicts(EngineContext ctx, MonitoredMaster master) {
                   + listed(servers, " or ")
                   + " has the last acknowledged writes";
         };
-    return new StockView.Wait(obstacle, needsOperator, addresses(servers), text);
+    Optional<Endpoint> kept =
+        addresses(new LikeliestCopy(facts).find().stream().map(Server::address).toList()).stream()
+            .findFirst();
+    return new StockView.Wait(obstacle, needsOperator, addresses(servers), kept, text);
   }
 
   private String restarted(Facts facts) {
