@@ -215,6 +215,26 @@ final class StockMemoryTest {
     world.run(1_000);
   }
 
+  @Test
+  void aReplacedSupervisorThatAnswersLastGetsTheReplicaSetInOneElection() {
+    third.kill();
+    third.restart();
+    world.run(10_000);
+    world.supervisor(3).kill();
+    world.run(20_000);
+    group.forgetEvents();
+
+    startWithoutState(3);
+    group.awaitEvent("+affirm-master");
+    world.supervisor(3).pause();
+    group.awaitEvent("+master-affirmed");
+    world.supervisor(3).resume();
+    world.run(30_000);
+
+    assertThat(group.events()).containsOnlyOnce("+master-affirmed");
+    assertThat(world.supervisor(3).disk().primaries().get(0).stock().replicaSet()).isPresent();
+  }
+
   private void startWithoutState(int... supervisors) {
     for (int number : supervisors) {
       world.supervisor(number).restartOnNewDisk(List.of(second.address, third.address));

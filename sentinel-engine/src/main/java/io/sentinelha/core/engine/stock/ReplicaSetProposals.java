@@ -56,17 +56,23 @@ record ReplicaSetProposals(EngineContext ctx, MonitoredMaster master) {
         .equals(Optional.of(set));
   }
 
-  /** Only a voter accepts a record, and a proxy needs a majority that has the same one. */
+  /** Only a summary from after the last configuration is worth another election. */
   private boolean lacksRecord(PeerState peer) {
-    Optional<ReplicaSetRecord> theirs = peer.summary.last().flatMap(s -> s.memory().replicaSet());
-    return master.isVoter(peer)
-        && !peer.isDown()
-        && !peer.peer.abstains
+    return hadOtherRecord(peer)
         && PeerReports.sender(peer)
             .filter(s -> s.configEpoch() == master.configEpoch.value())
             .isPresent()
         && peer.summary.sentAt() > master.stock.configuredAt + Timings.WATCH_POLL / 2
-        && !peer.summary.isPending()
+        && !peer.summary.isPending();
+  }
+
+  /** Only a voter accepts a record, and a proxy needs a majority that has the same one. */
+  private boolean hadOtherRecord(PeerState peer) {
+    Optional<ReplicaSetRecord> theirs = peer.summary.last().flatMap(s -> s.memory().replicaSet());
+    return master.isVoter(peer)
+        && !peer.isDown()
+        && !peer.peer.abstains
+        && PeerReports.sender(peer).isPresent()
         && sets().own().isPresent()
         && !theirs
             .map(ReplicaSetRecord::version)
@@ -107,7 +113,8 @@ record ReplicaSetProposals(EngineContext ctx, MonitoredMaster master) {
         latest
             .map(saved -> saved.isSettled() && peers.agreeOn(saved) && isPresent(wanted))
             .orElse(!isKept);
-    if (!isUnchanged || (isKept && master.peerStates().stream().anyMatch(this::lacksRecord))) {
+    // The peer for which this election is held may be the last to answer.
+    if (!isUnchanged || (isKept && master.peerStates().stream().anyMatch(this::hadOtherRecord))) {
       ReplicaSetRecord proposal =
           ReplicaSetRecord.propose(epoch.value(), ctx.myId, wanted, sets().forFailover());
       sets().save(proposal);
