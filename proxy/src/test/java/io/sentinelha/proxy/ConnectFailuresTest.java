@@ -2,7 +2,10 @@ package io.sentinelha.proxy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.resp.net.TcpListeners;
+import java.net.NoRouteToHostException;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -29,5 +32,12 @@ final class ConnectFailuresTest {
     assertThat(failures.recentProblem()).isEqualTo(expected.summary);
     now += 5_000;
     assertThat(failures.recentProblem()).isEmpty();
+  }
+
+  @Test
+  void aMissingRouteIsRecognizedWithoutAMessage() {
+    String reason = TcpListeners.reason(new NoRouteToHostException());
+
+    assertThat(ConnectFailure.of(reason)).isEqualTo(ConnectFailure.UNREACHABLE);
   }
 }

@@ -10,6 +10,7 @@ import io.sentinelha.resp.server.ListenException;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.NoRouteToHostException;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
@@ -117,6 +118,9 @@ public final class TcpListeners {
   public static String reason(Throwable failure) {
     if (failure instanceof UnknownHostException) {
       return "unknown host";
+    }
+    if (failure instanceof NoRouteToHostException) {
+      return "No route to host"; // Netty's native transport gives it no message.
     }
     // Netty's native transport writes "bind(..) failed with error(-98): Address already in use".
     String message = String.valueOf(failure.getMessage());
