@@ -62,7 +62,9 @@ final class ManualLinksTest {
   @Test
   void everySectionThatAMessageNamesExists() throws IOException {
     List<MatchResult> references = new ArrayList<>();
-    for (String module : List.of("sentinel-core", "sentinel-cli", "proxy", "replication-server")) {
+    for (String module :
+        List.of(
+            "sentinel-engine", "sentinel-core", "sentinel-cli", "proxy", "replication-server")) {
       try (Stream<Path> files = Files.walk(ROOT.resolve(module).resolve("src/main/java"))) {
         for (Path file : files.filter(Files::isRegularFile).toList()) {
           String joined = Files.readString(file).replaceAll("\"\\s+\\+ \"", "");

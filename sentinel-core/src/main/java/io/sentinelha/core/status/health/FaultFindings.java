@@ -125,12 +125,14 @@ final class FaultFindings {
             .or(this::noAgreement)
             .or(this::failedAttempt)
             .or(this::overdue);
+    String running =
+        WaitingGroup.awaitsRole(master)
+            ? " has no role, as after a restart, so it counts as DOWN"
+            : " is running, but counts as DOWN";
     String down =
         "master "
             + master.node().address()
-            + (master.node().isRunning(facts.now())
-                ? " is running, but counts as DOWN"
-                : " is DOWN");
+            + (master.node().isRunning(facts.now()) ? running : " is DOWN");
     if (obstacle.isEmpty()) {
       return FindingCode.FAILING_OVER.critical(
           ofRunningMaster.map(Finding::text).orElse(down) + "; a failover is under way",

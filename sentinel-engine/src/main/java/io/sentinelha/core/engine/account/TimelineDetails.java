@@ -34,7 +34,10 @@ final class TimelineDetails {
           "%s for %s ms (%s ms needed)"
               .formatted(
                   cause.text(), node.link.refusedMillis(), settings.refusedDownAfterMillis());
-      case ACTS_AS_REPLICA -> cause.text() + " for " + (now - node.role.since) + " ms";
+      case ACTS_AS_REPLICA ->
+          node.isFenced()
+              ? "has no role, as after a restart"
+              : cause.text() + " for " + (now - node.role.since) + " ms";
       case RESTART_TOO_LONG -> cause.text() + " (" + settings.rebootDownAfterMillis() + " ms)";
       case CAME_BACK_EMPTY, ORDERED, NO_TERM, UNSEEN, WENT_BACK, ISOLATED, SUPERSEDED ->
           cause.text();

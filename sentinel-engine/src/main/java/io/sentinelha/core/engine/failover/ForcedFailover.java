@@ -25,7 +25,7 @@ public record ForcedFailover(EngineContext ctx, MonitoredMaster master) {
         && !master.hasMajority(peer -> !peer.isDown())) {
       ctx.refuse(
           requestId,
-          "NOQUORUM The failover of a lossless group needs a majority of the supervisors. Start the others, or remove those that are lost with 'sentinel remove-supervisor'");
+          "NOQUORUM The failover of a lossless group needs a majority of the supervisors. Start the others. If they are lost, see 'Two machines are gone' in the manual's when-something-breaks.md");
     } else if (!isCoordinated) {
       new Candidacy(ctx, master).start(new FailoverReason.Forced());
       ctx.answer(requestId, EngineReply.OK);
