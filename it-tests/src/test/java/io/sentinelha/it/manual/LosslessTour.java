@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +32,9 @@ final class LosslessTour {
       throws IOException {
     this.network = network;
     this.terminal = new Terminal(network, home, SUBNET);
-    this.group = new ExampleGroup(network, SUBNET, server, Collections.nCopies(3, settings));
+    // Between equal copies, the priority decides instead of a random run ID.
+    List<String> each = List.of(settings, settings + "replica-priority 10\n", settings);
+    this.group = new ExampleGroup(network, SUBNET, server, each);
     this.entry = group.server(1);
     group.startSupervisors(
         Product.SUPERVISOR, Tour.TIMEOUTS + "sentinel write-safety mymaster lossless\n");
@@ -69,7 +70,7 @@ final class LosslessTour {
     kill(1);
     network.eraseDisk(group.server(1));
     restart(1);
-    showRecovery("redis-lost-disk", "'lossless check'", "fenced witnesses");
+    showRecovery("redis-lost-disk", "-A 1 'lossless check'", "fenced witnesses");
 
     begin();
     kill(3, 1);

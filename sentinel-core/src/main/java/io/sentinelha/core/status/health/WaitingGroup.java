@@ -48,8 +48,8 @@ final class WaitingGroup {
     String text =
         switch (wait.obstacle()) {
           case SERVER_MISSING ->
-              "start or reconnect %s with its data, which loses nothing. %slose the acknowledged writes that are left only on %s"
-                  .formatted(servers, now, servers);
+              "start or reconnect %s with %s data, which loses nothing. %slose the acknowledged writes that are left only on %s"
+                  .formatted(servers, wait.servers().size() == 1 ? "its" : "their", now, servers);
           case FILE_REWRITE ->
               "wait for the rewrite, which loses nothing; if it fails, free disk space on "
                   + servers
@@ -67,7 +67,7 @@ final class WaitingGroup {
           case COPIES_UNORDERED ->
               "copy the data directories of "
                   + servers
-                  + ". Then compare their data: see 'Choose a server' in the manual's lossless-redis.md. "
+                  + ". Then compare their data: see 'Choose a server' in the manual's lossless-redis.md. Without that, the choice is only a guess. "
                   + force;
         };
     return Remedy.of(text).withLastResort(facts.commands().sentinel("failover"));
