@@ -227,6 +227,16 @@ public final class RollCall {
     if (!isMaster(asker)) {
       return awaitMaster();
     }
+    // A peer's hello can bring the master before this supervisor has ranked the volumes itself.
+    if (asker.server() == Server.LOSSLESS && !asker.isChosen() && !vouches()) {
+      if (!isComplete()) {
+        return awaitMissing();
+      }
+      VolumeRanking ranking = ranking(volumeRecords());
+      if (ranking.best().filter(this::isMaster).filter(ranking::isCertain).isPresent()) {
+        return extend(epoch());
+      }
+    }
     return isComplete() || asker.isChosen() ? Proceed.AT_ONCE : Proceed.AS_USUAL;
   }
 
@@ -314,17 +324,32 @@ public final class RollCall {
   }
 
   private VolumeRanking ranking() {
+    return ranking(latestRecords());
+  }
+
+  private VolumeRanking ranking(List<MasterRecord> records) {
     return new VolumeRanking(
-        reports.stream().filter(VolumeReport::hasData).toList(), latestRecords());
+        reports.stream().filter(VolumeReport::hasData).toList(), latestOf(records));
+  }
+
+  private boolean vouches() {
+    return known.stock().map(stock -> stock.memory().vouches()).orElse(true);
   }
 
   /** The supervisor's own configuration counts too, unless it is only the registration. */
   private List<MasterRecord> latestRecords() {
-    List<MasterRecord> records = new ArrayList<>();
-    reports.forEach(report -> report.last().ifPresent(records::add));
+    List<MasterRecord> records = new ArrayList<>(volumeRecords());
     if (epoch() > 0 && !known.replicas().isEmpty()) {
       records.add(new MasterRecord(epoch(), new NodeAddress(known.address())));
     }
+    return latestOf(records);
+  }
+
+  private List<MasterRecord> volumeRecords() {
+    return reports.stream().flatMap(report -> report.last().stream()).toList();
+  }
+
+  private static List<MasterRecord> latestOf(List<MasterRecord> records) {
     long highest = records.stream().mapToLong(MasterRecord::epoch).max().orElse(0);
     return records.stream().filter(record -> record.epoch() == highest).toList();
   }

@@ -2,11 +2,15 @@ package io.sentinelha.core.lifecycle.volume;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.PrimarySettings;
+import io.sentinelha.core.engine.WriteSafety;
 import io.sentinelha.core.engine.machine.EngineFixture;
 import io.sentinelha.core.lifecycle.NodeAddress;
 import io.sentinelha.core.whatif.Confirmations;
+import io.sentinelha.quorum.Epoch;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -22,7 +26,7 @@ final class RollCallTest {
   private static final String REPLICA = MASTER + ",role=replica,offset=120";
   private static final String STALE = REPLICA + ",offset=50,noted=2000,written=3000";
 
-  private final EngineFixture engine = new EngineFixture(EngineFixture.state(pod(0)));
+  private EngineFixture engine = new EngineFixture(EngineFixture.state(pod(0)));
   private VolumeReports reports = VolumeReports.NONE;
 
   private record Volume(Optional<MasterRecord> last, String fields) {}
@@ -165,6 +169,39 @@ final class RollCallTest {
     assertWaits(
         askAll(EMPTY, volume(5, 0, crashed), volume(5, 0, crashed + ",offset=130")),
         "take-over.sh");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, true", "0, false"})
+  void aMasterFromAPeersHelloIsVouchedForOnlyIfTheVolumesShowItToo(int latest, boolean vouches) {
+    Epoch epoch = new Epoch(6);
+    PrimarySettings settings = PrimarySettings.defaults(2).withWriteSafety(WriteSafety.LOSSLESS);
+    DurableState.Primary heard =
+        new DurableState.Primary(
+            EngineFixture.NAME,
+            pod(2),
+            epoch,
+            Epoch.ZERO,
+            settings,
+            List.of(pod(0), pod(1)),
+            List.of());
+    engine =
+        new EngineFixture(
+            new DurableState(
+                EngineFixture.ME, epoch, DurableState.Identity.DEFAULT, List.of(heard)));
+    Volume current = volume(5, 1, REPLICA + ",server=lossless,exact=1");
+    Volume stale = volume(5, 1, STALE + ",server=lossless,exact=1");
+    Volume ofMaster = latest == 2 ? current : stale;
+
+    assertWaits(ask(2, ofMaster), "cache-redis-0");
+    askAll(
+        latest == 0 ? current : stale,
+        new Volume(Optional.empty(), EMPTY.fields + ",server=lossless"),
+        ofMaster);
+
+    assertThat(ask(2, ofMaster)).isEqualTo(RollCall.Proceed.AT_ONCE);
+    assertThat(engine.master().stock().orElseThrow().memory().vouches()).isEqualTo(vouches);
+    assertMaster(2, 6);
   }
 
   @Test
