@@ -100,6 +100,7 @@ final class ExplainTest {
           .contains("      +1.001 s  " + leads + "  marks the master as down: no valid answer")
           .contains("  ~    +1.030 s  " + votes + "  votes for " + leads + ": epoch 7")
           .contains("timed by a different clock than " + leads)
+          .contains("VOTES in epoch 7 (2 needed)")
           .contains("  " + votes + "  for " + leads + " (asked at +1.020 s, known at +1.040 s)")
           .contains("  10.0.1.3:26379  not asked: no connection to it")
           .contains("  10.0.0.3:6379  passed over  offset 700, 100 bytes less")

@@ -189,6 +189,8 @@ final class FakeSupervisor implements AutoCloseable {
       reply.array(2).bulk(request.text(2)).array(2);
       reply.array(2).integer(5).bulk("run_id:other\r\nrole:slave\r\n");
       reply.array(2).integer(5).bulk("run_id:former\r\nrole:" + role + "\r\n");
+    } else if (word.equals("failover")) {
+      reply.error("NOGOODSLAVE No suitable replica to promote");
     } else if (word.equals("switchover")) {
       if (request.is(request.count() - 1, "1")) {
         reply.error("ABORTED no majority agreed in time; writes go on as before");

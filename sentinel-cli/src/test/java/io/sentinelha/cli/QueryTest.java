@@ -333,4 +333,10 @@ final class QueryTest {
     assertThat(ask("switchover", "orders", "--yes").out())
         .contains("what-if: would NOT be failed over");
   }
+
+  @Test
+  void aFailoverSaysThatTheForecastIsNotAboutItself() {
+    assertThat(ask("failover", "orders", "--yes").out())
+        .contains("what-if, without this command: would NOT be failed over");
+  }
 }

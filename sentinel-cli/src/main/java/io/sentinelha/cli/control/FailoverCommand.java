@@ -13,12 +13,13 @@ import picocli.CommandLine.Option;
 @Command(
     name = "failover",
     description = {
-      "Promotes a replica now, without the agreement of the other supervisors.",
+      "Promotes a replica now, even if that loses writes.",
       "",
       "Use this when the master is down and automatic failover does not happen. Writes"
           + " that no replica received are lost; for a healthy master use 'sentinel"
-          + " switchover'. Asks for confirmation on a terminal. A lossless group still needs the"
-          + " votes of a majority of the supervisors. To rule out a server, stop it first."
+          + " switchover'. Asks for confirmation on a terminal. The other supervisors need not agree"
+          + " that the master is down, but a lossless group needs the votes of a majority. To rule"
+          + " out a server, stop it first."
     },
     exitCodeList = {
       ClientCommand.NO_SUCH_MASTER,
@@ -41,7 +42,10 @@ public final class FailoverCommand extends ClientCommand {
   public Integer call() {
     String name = master.get();
     ManualMasterChange change = new ManualMasterChange(target, name, output());
-    change.confirmPlan("The best replica takes over, even if it lacks writes", yes);
+    change.confirmPlan(
+        "The best replica takes over, even if it lacks writes",
+        "what-if, without this command",
+        yes);
     change.execute(
         "Failover",
         () -> {

@@ -59,7 +59,7 @@ final class ManualMasterChange {
     return now.isRunning() && now.configEpoch() > then.configEpoch();
   }
 
-  void confirmPlan(String plan, boolean isConfirmed) {
+  void confirmPlan(String plan, String forecastLabel, boolean isConfirmed) {
     if (!output.isJson()) {
       print(name + " is at " + before + ". " + plan + ":");
       for (Map<String, String> replica : target.request("REPLICAS", name).maps()) {
@@ -71,7 +71,7 @@ final class ManualMasterChange {
                 replica.get("slave-repl-offset"),
                 state(replica)));
       }
-      obstacle().ifPresent(text -> print("  what-if: " + text));
+      obstacle().ifPresent(text -> print("  " + forecastLabel + ": " + text));
       if (oldMasterRejectsSupervisors()) {
         print(
             "  "

@@ -126,7 +126,7 @@ public final class SwitchoverCommand extends ClientCommand {
     List<String> request = new ArrayList<>(List.of("SWITCHOVER", name));
     replica.ifPresent(r -> request.addAll(List.of("TO", r.host(), Integer.toString(r.port()))));
     change.confirmPlan(
-        replica.map(Endpoint::toString).orElse("The best replica") + " takes over", yes);
+        replica.map(Endpoint::toString).orElse("The best replica") + " takes over", "what-if", yes);
     change.execute("Switchover", () -> send(target, request, timeout));
     change.verify();
     new ReplicationWait(target, status.onlyGroup(), tooNewForOldMaster(facts), reach)

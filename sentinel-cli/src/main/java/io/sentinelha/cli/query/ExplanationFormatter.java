@@ -218,11 +218,7 @@ final class ExplanationFormatter {
     }
     out.println();
     ResultPrinter.line(
-        out,
-        "VOTES in epoch %s: %s of %s needed",
-        main.account().epoch(),
-        main.account().votesNeeded(),
-        main.account().voters());
+        out, "VOTES in epoch %s (%s needed)", main.account().epoch(), main.account().votesNeeded());
     all.votes()
         .forEach((voter, vote) -> out.println("  " + named(voter) + "  " + vote(voter, vote)));
   }
