@@ -165,6 +165,20 @@ final class WritePathProbeTest {
   }
 
   @Test
+  void eachMissingReplicaIsNamedWithItsOwnFault() {
+    Endpoint restarted = new Endpoint("10.0.0.2", 6379);
+    engine.connect(new Endpoint("10.0.0.3", 6379));
+    engine.advance(5_000);
+    engine.connect(restarted);
+    engine.answerInfo(restarted, NO_ROLE.replace(" ", "\r\n"));
+
+    assertThat(verdict().findings())
+        .extracting(Finding::text)
+        .contains(
+            "replica 10.0.0.2:6379 has no role and replica 10.0.0.3:6379 is down, so a failover would wait");
+  }
+
+  @Test
   void aHigherGuardNeedsMoreReplicasAndALongerWait() {
     engine.ask(id -> new Event.Set(id, NAME, List.of("min-replicas-to-write", "2")));
 

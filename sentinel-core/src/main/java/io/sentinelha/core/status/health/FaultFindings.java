@@ -125,9 +125,11 @@ final class FaultFindings {
             .or(this::noAgreement)
             .or(this::failedAttempt)
             .or(this::overdue);
+    boolean isEmpty = master.node().keys().orElse(1) == 0 && !master.node().isLoading();
     String running =
         WaitingGroup.awaitsRole(master)
-            ? " has no role, as after a restart, so it counts as DOWN"
+            ? (isEmpty ? " is empty and" : "")
+                + " has no role, as after a restart, so it counts as DOWN"
             : " is running, but counts as DOWN";
     String down =
         "master "

@@ -135,13 +135,12 @@ public record StockLosslessFindings(
         master.replicas().stream()
             .filter(replica -> members.contains(replica.address()))
             .filter(replica -> replica.isDown() || awaitsRole(master, replica))
-            .map(r -> r.address().toString())
+            .map(r -> "replica " + r.address() + (r.isDown() ? " is down" : " has no role"))
             .toList();
     // Only advice, because such a replica has a warning of its own.
     return Optional.of(
             FindingCode.LOSSLESS_INACTIVE.advice(
-                "%s %s down or without a role, so a failover would wait"
-                    .formatted(String.join(" and ", down), down.size() == 1 ? "is" : "are"),
+                String.join(" and ", down) + ", so a failover would wait",
                 "start or repair the replicas, and let them catch up"))
         .filter(any -> down.size() >= needed());
   }

@@ -297,9 +297,11 @@ record WriteFindings(
                 .formatted(good, needed)
             + facts.confirmations().listed(master.replicas());
     if (master.settings().isLossless()) {
+      String orNew = master.stock().isPresent() ? " or add a new one" : "";
       return Optional.of(
           FindingCode.WRITES_REFUSED.critical(
-              text, "bring a replica back with its data, and keep the master running"));
+              text,
+              "bring a replica back with its data" + orNew + ", and keep the master running"));
     }
     ShellCommand onMaster =
         commands.redis(
