@@ -14,8 +14,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Recordings of real failovers in every format. Each but that of 0814b44 has a second segment,
- * whose checkpoint follows the failover, with SENTINEL SET commands in it.
+ * Recordings of real failovers in every format. Where there is a second segment, its checkpoint
+ * follows the failover, and it has SENTINEL SET commands.
  */
 final class ReleasedRecordingTest {
 
@@ -73,6 +73,17 @@ final class ReleasedRecordingTest {
     assertThat(listing.inputs)
         .anyMatch(
             line -> line.matches("PauseFailovers .*'new switch in the primary data centre'}"));
+  }
+
+  @Test
+  void aLosslessFailoverOfRelease140IsListedWhole() throws Exception {
+    assertThat(list("1.4.0-redis").problems()).isEmpty();
+    assertThat(listing.inputs).hasSize(754);
+    assertThat(listing.announcements)
+        .hasSize(30)
+        .containsSubsequence(
+            "+slave-detached slave 127.0.0.1:6381 127.0.0.1 6381 @ mymaster 127.0.0.1 6379",
+            "+switch-master mymaster 127.0.0.1 6379 127.0.0.1 6381");
   }
 
   @Test

@@ -171,9 +171,8 @@ final class RollCallTest {
         "take-over.sh");
   }
 
-  @ParameterizedTest
-  @CsvSource({"2, true", "0, false"})
-  void aMasterFromAPeersHelloIsVouchedForOnlyIfTheVolumesShowItToo(int latest, boolean vouches) {
+  /** The supervisor of a lossless group has learned from a hello that the third pod is master. */
+  private void hearOfMaster() {
     Epoch epoch = new Epoch(6);
     PrimarySettings settings = PrimarySettings.defaults(2).withWriteSafety(WriteSafety.LOSSLESS);
     DurableState.Primary heard =
@@ -189,6 +188,25 @@ final class RollCallTest {
         new EngineFixture(
             new DurableState(
                 EngineFixture.ME, epoch, DurableState.Identity.DEFAULT, List.of(heard)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, 6", "1, 7"})
+  void anOperatorsChoiceEndsTheWaitForAMissingPod(int chosen, long epoch) {
+    hearOfMaster();
+    String fields = REPLICA + ",server=lossless,exact=1";
+    assertWaits(ask(2, volume(5, 1, fields)), "cache-redis-0");
+
+    assertThat(ask(chosen, volume(5, 1, fields + ",chosen=1")))
+        .isNotInstanceOf(RollCall.Wait.class);
+    assertMaster(chosen, epoch);
+    assertThat(ask(chosen, volume(5, 1, fields + ",chosen=1"))).isEqualTo(RollCall.Proceed.AT_ONCE);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, true", "0, false"})
+  void aMasterFromAPeersHelloIsVouchedForOnlyIfTheVolumesShowItToo(int latest, boolean vouches) {
+    hearOfMaster();
     Volume current = volume(5, 1, REPLICA + ",server=lossless,exact=1");
     Volume stale = volume(5, 1, STALE + ",server=lossless,exact=1");
     Volume ofMaster = latest == 2 ? current : stale;
