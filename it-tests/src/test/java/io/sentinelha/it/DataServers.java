@@ -13,8 +13,6 @@ public enum DataServers {
   /**
    * The command line of each server, as in {@link ProcessGroup.Setup}.
    *
-   * @param directives for all of them, in the form {@code --name value} /** The command line of
-   *     each server, as in {@link ProcessGroup.Setup}.
    * @param directives for all of them, in the form {@code --name value}
    */
   public List<List<String>> commands(String... directives) {
