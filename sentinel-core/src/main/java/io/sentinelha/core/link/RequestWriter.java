@@ -42,6 +42,7 @@ final class RequestWriter {
   private final CommandSender to;
   private final Consumer<Event> sink;
   private final NodeErrorLog errorLog;
+  private final ReplicationPings pings;
 
   /** The last role change sent in a transaction, until EXEC shows that it was not aborted. */
   private volatile Optional<LinkRequest.ChangeRole> unconfirmedRoleChange = Optional.empty();
@@ -52,6 +53,7 @@ final class RequestWriter {
     this.to = to;
     this.sink = sink;
     this.errorLog = errorLog;
+    this.pings = new ReplicationPings(to);
   }
 
   void write(Effect.Send effect) {
@@ -64,6 +66,7 @@ final class RequestWriter {
       send(
           List.of("PUBLISH", HelloMessage.CHANNEL, hello.payload()),
           error -> new Event.HelloAnswered(link, attempt, hello.masterId(), error.isEmpty()));
+      pings.repair();
     } else if (request instanceof LinkRequest.IsDown question) {
       isDown(sentinel(effect), question);
     } else if (request instanceof LinkRequest.ChangeRole change) {
@@ -71,6 +74,7 @@ final class RequestWriter {
     } else if (request instanceof LinkRequest.KillScript) {
       send(List.of("SCRIPT", "KILL"), error -> new Event.KillScriptAnswered(link, attempt));
     } else if (request instanceof LinkRequest.ReadGuard) {
+      pings.guardRead();
       readGuard();
     } else if (request instanceof LinkRequest.ReadFsync) {
       to.list(answer -> sink.accept(fsync(answer)), "CONFIG", "GET", "appendfsync");
@@ -191,6 +195,7 @@ final class RequestWriter {
   }
 
   private void changeRole(LinkRequest.ChangeRole change) {
+    pings.resume();
     if (change.guard().isOn()) {
       setGuard(change.guard());
     }
@@ -285,12 +290,14 @@ final class RequestWriter {
           sink.accept(new Event.WritesPaused(link, attempt, error));
         };
     if (pause.millis() == 0) {
+      pings.resume();
       unconfirmedRoleChange.ifPresent(this::repeatDemotion);
       to.list(done, "CLIENT", "UNPAUSE");
     } else {
       if (pause.requiresReplicaOf()) {
         PermissionProbe.demotion(to, errors::add);
       }
+      pings.suspend();
       to.list(done, "CLIENT", "PAUSE", Long.toString(pause.millis()), "WRITE");
       if (pause.disconnectsClients()) {
         to.sendIgnoringReply("CLIENT", "KILL", "TYPE", "normal");
