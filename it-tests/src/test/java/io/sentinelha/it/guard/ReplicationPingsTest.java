@@ -33,6 +33,7 @@ final class ReplicationPingsTest {
   private ServerProcess master;
   private ServerProcess target;
   private RespClient operator;
+  private RespClient writer;
 
   @BeforeEach
   void start(@TempDir Path directory) throws IOException {
@@ -44,6 +45,7 @@ final class ReplicationPingsTest {
     master = group.primary();
     target = group.servers().get(1);
     operator = group.connect(group.supervisors().get(0));
+    writer = group.connect(master);
     until("the master is guarded", () -> setting("min-replicas-to-write").equals("1"));
   }
 
@@ -51,28 +53,25 @@ final class ReplicationPingsTest {
   void stop() throws IOException {
     group.close();
     operator.close();
+    writer.close();
   }
 
   @Test
   void thePausedMasterSendsNoPingAndKeepsItsSetting() throws IOException, InterruptedException {
-    Set<String> offsets = new HashSet<>();
     holdInThePause();
-    try (RespClient writer = group.connect(master)) {
-      writer.send("SET", "key", "value");
-      until("the writer waits", () -> isPaused(Query.info(master.port)));
-      until(
-          "the leader gives up",
-          () -> {
-            Map<String, String> info = Query.info(master.port);
-            if (isPaused(info)) {
-              offsets.add(info.get("master_repl_offset"));
-            }
-            return !isPaused(info);
-          });
-    }
-    assertThat(offsets).hasSize(1);
+
+    // One ping may come just before the leader has turned them off.
+    assertThat(offsetsUntilThePauseEnds()).hasSizeBetween(1, 2);
     assertThat(RespClient.text(operator.receive(WAIT_MILLIS))).startsWith("ABORTED");
     assertThat(setting(PERIOD)).isEqualTo("1");
+  }
+
+  @Test
+  void pingsGoOnIfTheReplicasWouldTimeOutWithoutThem() throws IOException, InterruptedException {
+    Query.ok(master.port, "CONFIG", "SET", "repl-timeout", "" + DOWN_AFTER_MILLIS / 1_000);
+    holdInThePause();
+
+    assertThat(offsetsUntilThePauseEnds()).hasSizeGreaterThan(2);
   }
 
   @Test
@@ -88,6 +87,7 @@ final class ReplicationPingsTest {
   void anotherSupervisorRestoresThePeriodThatADeadLeaderLeft()
       throws IOException, InterruptedException {
     holdInThePause();
+    until("the pings are off", () -> !setting(PERIOD).equals("1"));
     Query.ok(master.port, "CONFIG", "REWRITE");
     group.supervisors().get(0).kill();
 
@@ -100,7 +100,26 @@ final class ReplicationPingsTest {
     target.pause();
     Query.ok(master.port, "SET", "missed", "value");
     requestSwitchover();
-    until("the pings are off", () -> !setting(PERIOD).equals("1"));
+    until(
+        "a write waits",
+        () -> {
+          writer.send("SET", "key", "value");
+          return isPaused(Query.info(master.port));
+        });
+  }
+
+  private Set<String> offsetsUntilThePauseEnds() {
+    Set<String> offsets = new HashSet<>();
+    until(
+        "the leader gives up",
+        () -> {
+          Map<String, String> info = Query.info(master.port);
+          if (isPaused(info)) {
+            offsets.add(info.get("master_repl_offset"));
+          }
+          return !isPaused(info);
+        });
+    return offsets;
   }
 
   private void requestSwitchover() throws IOException {

@@ -1,8 +1,13 @@
 package io.sentinelha.core.link;
 
+import static java.util.concurrent.TimeUnit.SECONDS;
+
+import io.sentinelha.core.engine.Endpoint;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.function.LongConsumer;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Keeps a guarded master from pinging its replicas while its writes are paused.
@@ -13,6 +18,7 @@ import java.util.function.LongConsumer;
  */
 final class ReplicationPings {
 
+  private static final Logger log = LoggerFactory.getLogger(ReplicationPings.class);
   private static final String PERIOD = "repl-ping-replica-period";
 
   /** It is added to the period, so that any supervisor can restore the operator's value. */
@@ -21,6 +27,7 @@ final class ReplicationPings {
   /** A longer period has practically turned pings off already. */
   private static final long LONGEST_PERIOD = 1_000_000;
 
+  private final Endpoint node;
   private final CommandSender to;
   private boolean isGuarded;
   private OptionalLong suspendedPeriod = OptionalLong.empty();
@@ -28,7 +35,8 @@ final class ReplicationPings {
   /** A reading is out of date once a pause has begun or ended. */
   private long changes;
 
-  ReplicationPings(CommandSender to) {
+  ReplicationPings(Endpoint node, CommandSender to) {
+    this.node = node;
     this.to = to;
   }
 
@@ -38,12 +46,16 @@ final class ReplicationPings {
   }
 
   /** Call it before CLIENT PAUSE, so that the pings stop before the pause is confirmed. */
-  synchronized void suspend() {
+  synchronized void suspend(long pauseMillis) {
     changes++;
     read(
-        value -> {
+        "repl-*",
+        settings -> {
+          long value = number(settings, PERIOD);
           long period = isMarked(value) ? value - MARK : value;
-          if (isMarked(period + MARK)) {
+          // Replicas that hear nothing for repl-timeout disconnect.
+          long spareSeconds = number(settings, "repl-timeout") - period;
+          if (isMarked(period + MARK) && SECONDS.toMillis(spareSeconds) > pauseMillis) {
             suspendedPeriod = OptionalLong.of(period);
             set(period + MARK);
           }
@@ -63,9 +75,14 @@ final class ReplicationPings {
    */
   synchronized void repair() {
     read(
-        value -> {
+        PERIOD,
+        settings -> {
+          long value = number(settings, PERIOD);
           if (isMarked(value)) {
             suspendedPeriod = OptionalLong.empty();
+            log.atInfo()
+                .addKeyValue("node", node)
+                .log("Restoring {} {}, after an interrupted switchover", PERIOD, value - MARK);
             set(value - MARK);
             to.query(List.of("CONFIG", "REWRITE"), answer -> {});
           }
@@ -76,18 +93,24 @@ final class ReplicationPings {
     return value > MARK && value < MARK + LONGEST_PERIOD;
   }
 
-  private void read(LongConsumer then) {
+  /** A setting's value in the reply to CONFIG GET; 0 if it is missing. */
+  private static long number(List<String> settings, String name) {
+    int at = settings.indexOf(name) + 1;
+    String value = at > 0 && at < settings.size() ? settings.get(at) : "";
+    return value.matches("\\d{1,10}") ? Long.parseLong(value) : 0;
+  }
+
+  private void read(String pattern, Consumer<List<String>> then) {
     long changesBefore = changes;
     if (isGuarded) {
-      to.query(List.of("CONFIG", "GET", PERIOD), answer -> received(answer, changesBefore, then));
+      to.query(List.of("CONFIG", "GET", pattern), answer -> received(answer, changesBefore, then));
     }
   }
 
   private synchronized void received(
-      Answer<List<String>> answer, long changesBefore, LongConsumer then) {
-    List<String> pair = answer.value().orElse(List.of());
-    if (changes == changesBefore && pair.size() == 2 && pair.get(1).matches("\\d{1,10}")) {
-      then.accept(Long.parseLong(pair.get(1)));
+      Answer<List<String>> answer, long changesBefore, Consumer<List<String>> then) {
+    if (changes == changesBefore) {
+      answer.value().ifPresent(then);
     }
   }
 

@@ -53,7 +53,7 @@ final class RequestWriter {
     this.to = to;
     this.sink = sink;
     this.errorLog = errorLog;
-    this.pings = new ReplicationPings(to);
+    this.pings = new ReplicationPings(open.address(), to);
   }
 
   void write(Effect.Send effect) {
@@ -297,7 +297,7 @@ final class RequestWriter {
       if (pause.requiresReplicaOf()) {
         PermissionProbe.demotion(to, errors::add);
       }
-      pings.suspend();
+      pings.suspend(pause.millis());
       to.list(done, "CLIENT", "PAUSE", Long.toString(pause.millis()), "WRITE");
       if (pause.disconnectsClients()) {
         to.sendIgnoringReply("CLIENT", "KILL", "TYPE", "normal");
