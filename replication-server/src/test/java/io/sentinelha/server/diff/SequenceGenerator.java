@@ -133,7 +133,6 @@ final class SequenceGenerator {
     }
   }
 
-  /** Mutates a valid command, usually into an invalid one. */
   /** A mutated TTL may be so short that the key expires between the two servers' replies. */
   private static boolean hasShortLife(List<String> words) {
     for (int at = 1; at < words.size(); at++) {
@@ -149,6 +148,7 @@ final class SequenceGenerator {
     return false;
   }
 
+  /** Mutates a valid command, usually into an invalid one. */
   private static void mutate(
       List<String> words, ArgumentGenerator values, SplittableRandom random) {
     int at = 1 + random.nextInt(words.size());
