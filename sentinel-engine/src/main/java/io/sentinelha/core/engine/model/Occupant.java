@@ -14,10 +14,9 @@ public record Occupant(String runId, Evidence evidence) {
     MEMBER,
     /** It carries the hellos of a group that the members never carried. */
     OTHER_HELLOS,
-    /**
-     * It is linked only to the last addresses of other names, where no member answers. It is left
-     * alone until that changes.
-     */
+    /** It was linked only to the last addresses of other names, and in the node's known role. */
+    KNOWN_ROLE,
+    /** The same, but in another role. It is left alone until that changes, or a member answers. */
     UNVOUCHED,
     /** It is another group's. The node counts as down, and the server is not touched. */
     FOREIGN

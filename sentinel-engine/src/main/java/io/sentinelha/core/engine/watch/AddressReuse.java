@@ -27,7 +27,8 @@ import java.util.stream.Stream;
  * </ul>
  *
  * <p>A cache can answer for a deleted name, so the last two together outweigh a name that resolves.
- * Another group can also inherit several addresses, so new processes cannot vouch for each other.
+ * Another group can also inherit several addresses, so new processes that are linked only to each
+ * other must have the roles that the group knows.
  */
 public record AddressReuse(EngineContext ctx, MasterRegistry registry, MonitoredMaster master) {
 
@@ -66,15 +67,23 @@ public record AddressReuse(EngineContext ctx, MasterRegistry registry, Monitored
           || isClaimed(node)) {
         return Evidence.FOREIGN;
       }
+      if (earlier == Evidence.KNOWN_ROLE) {
+        return earlier;
+      }
       if (isLinkedToMember(linked) || sharesHistory(node, reply)) {
         return Evidence.NONE;
       }
-      if (isLinkedToAlias) {
+      if (isLinkedToAlias && !hasKnownRole(node, reply)) {
         return Evidence.UNVOUCHED;
       }
       boolean isNew =
-          isSameProcess ? node.occupant.isAwaited() : !node.occupant.equals(Occupant.NONE);
-      return isNew && mayYetCarryHellos(node) ? Evidence.AWAITED : Evidence.NONE;
+          isSameProcess
+              ? earlier != Evidence.NONE
+              : isLinkedToAlias || !node.occupant.equals(Occupant.NONE);
+      if (isNew && mayYetCarryHellos(node)) {
+        return Evidence.AWAITED;
+      }
+      return isLinkedToAlias ? Evidence.KNOWN_ROLE : Evidence.NONE;
     }
     if (isLinkedElsewhere && linked.stream().allMatch(AddressReuse::isNamed) && isClaimed(node)) {
       return Evidence.FOREIGN;
@@ -87,6 +96,15 @@ public record AddressReuse(EngineContext ctx, MasterRegistry registry, Monitored
       return earlier;
     }
     return Evidence.NONE;
+  }
+
+  /** The group's own servers restart in the roles that their files have. */
+  private boolean hasKnownRole(DataNode node, NodeInfo reply) {
+    return reply
+        .primary()
+        .map(master.topology::canonicalAddress)
+        .map(followed -> node != master.node() && followed.equals(master.node().address))
+        .orElse(node == master.node());
   }
 
   private boolean mayYetCarryHellos(DataNode node) {
@@ -111,7 +129,9 @@ public record AddressReuse(EngineContext ctx, MasterRegistry registry, Monitored
     Evidence evidence = node.occupant.evidence();
     if (evidence == Evidence.MEMBER && master.otherNames.size() < MAX_OTHER_NAMES) {
       master.otherNames.add(name);
-    } else if (evidence == Evidence.NONE || evidence == Evidence.AWAITED) {
+    } else if (evidence == Evidence.NONE
+        || evidence == Evidence.AWAITED
+        || evidence == Evidence.KNOWN_ROLE) {
       node.occupant = node.occupant.with(Evidence.OTHER_HELLOS);
       node.scheduleInfo();
       master.scheduleEvaluation();

@@ -28,6 +28,8 @@ final class AddressReuseTest {
   private static final Endpoint REPLICA = new Endpoint("redis-2", 6379);
   private static final Endpoint OTHER = new Endpoint("other-1", 6379);
   private static final String NEW_MASTER = "run_id:new\r\nrole:master";
+  private static final String FOLLOWS_BY_ADDRESS =
+      "run_id:d\r\nrole:slave\r\nmaster_host:10.0.0.1\r\nmaster_port:6379";
   private static final String WITH_OTHER_REPLICA =
       NEW_MASTER + "\r\nslave0:ip=other-2,port=6379,state=online";
 
@@ -65,7 +67,7 @@ final class AddressReuseTest {
     failLookup(MASTER);
     failLookup(REPLICA);
 
-    bothReportTheMasterRole();
+    keepReporting(NEW_MASTER, "run_id:d\r\nrole:master");
 
     assertThat(subject.master().node().isDown()).isFalse();
     assertThat(subject.announced()).anyMatch(line -> line.startsWith("+convert-to-slave"));
@@ -99,6 +101,26 @@ final class AddressReuseTest {
     subject.connect(MASTER);
     subject.answerInfo(MASTER, follower);
     assertThat(subject.master().node().reportedRole()).isEqualTo(Role.REPLICA);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void newServersInTheirKnownRolesAreTheGroupsUnlessOtherHellosArrive(boolean hasOtherHellos) {
+    failLookup(MASTER);
+    failLookup(REPLICA);
+
+    keepReporting(NEW_MASTER + "\r\nslave0:ip=10.0.0.2,port=6379,state=online", FOLLOWS_BY_ADDRESS);
+    assertThat(subject.master().nodes()).noneMatch(NodeView::isDown);
+    if (hasOtherHellos) {
+      carriesHelloOfOtherGroup(REPLICA);
+    }
+    // A failover changes the roles before this supervisor learns of it.
+    subject.answerInfo(
+        REPLICA, "run_id:d\r\nrole:master\r\nslave0:ip=10.0.0.1,port=6379,state=online");
+
+    assertThat(subject.master().replicas())
+        .singleElement()
+        .matches(n -> n.isDown() == hasOtherHellos);
   }
 
   @Test
@@ -203,13 +225,13 @@ final class AddressReuseTest {
     subject.feed(new Event.HelloHeard(subscription.link(), subscription.attempt(), hello));
   }
 
-  private void bothReportTheMasterRole() {
+  private void keepReporting(String master, String replica) {
     for (int look = 0; look < 40; look++) {
       for (Endpoint node : List.of(MASTER, REPLICA)) {
         Effect.Open channel = subject.channel(node);
         subject.feed(
             new Event.PingAnswered(channel.link(), channel.attempt(), Event.PingReply.PONG));
-        subject.answerInfo(node, "run_id:" + node.host() + "\r\nrole:master");
+        subject.answerInfo(node, node.equals(MASTER) ? master : replica);
       }
       subject.advance(300);
     }
