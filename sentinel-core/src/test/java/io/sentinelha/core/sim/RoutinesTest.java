@@ -192,6 +192,41 @@ final class RoutinesTest extends StockScenario {
     assertThat(world.allAgreeOn(replica)).isTrue();
   }
 
+  /** Each change of role closes a node's connections, and a young one is not replaced at once. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aCommandStraightAfterTwoSwitchoversSucceeds(boolean isSwitchover) {
+    SimulatedDataServer first = start(2, SETTINGS.withDownAfterMillis(5_000));
+    List<EngineReply> replies = new ArrayList<>();
+    for (SimulatedDataServer to : List.of(world.data(2), first)) {
+      world
+          .supervisor(1)
+          .ask(
+              id -> new Event.Switchover(id, MASTER, Optional.of(to.address), 5_000), replies::add);
+      world.run(400);
+      assertThat(world.allAgreeOn(to)).isTrue();
+    }
+
+    world.supervisor(2).ask(plannedFailover(isSwitchover), replies::add);
+    world.run(FAILOVER_MILLIS);
+
+    assertThat(replies).containsExactly(EngineReply.OK, EngineReply.OK, EngineReply.OK);
+    assertThat(first.isMaster()).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aPlannedFailoverIsRefusedAtOnceIfTheMasterHasJustDied(boolean isSwitchover) {
+    start(2, SETTINGS.withDownAfterMillis(5_000)).kill();
+    world.run(50);
+
+    List<EngineReply> replies = new ArrayList<>();
+    world.supervisor(1).ask(plannedFailover(isSwitchover), replies::add);
+    world.run(50);
+
+    assertThat(replies).singleElement().asString().contains("NOGOODPRIMARY");
+  }
+
   @Test
   void aFailoverIsRefusedSoonIfTheOnlyReplicaHangs() {
     start(1, SETTINGS.withDownAfterMillis(30_000));
@@ -212,6 +247,13 @@ final class RoutinesTest extends StockScenario {
     awaitMaster(world.data(2), FAILOVER_MILLIS);
     world.run(5_000);
     return first;
+  }
+
+  private static LongFunction<Event> plannedFailover(boolean isSwitchover) {
+    return id ->
+        isSwitchover
+            ? new Event.Switchover(id, MASTER, Optional.empty(), 5_000)
+            : new Event.HandOver(id, MASTER);
   }
 
   private void sendToAll(LongFunction<Event> command) {

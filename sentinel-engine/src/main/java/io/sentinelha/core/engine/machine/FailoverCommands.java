@@ -16,7 +16,8 @@ import java.util.Optional;
 
 /**
  * Admits SENTINEL FAILOVER and SWITCHOVER. A script sends them as soon as a replica reports that it
- * is in sync, so a refusal for lack of a replica rests on INFO replies from after the command.
+ * is in sync, or the last one has ended. So a refusal rests on what the nodes say after the
+ * command, and not on an old INFO reply or a connection that a role change has closed.
  */
 record FailoverCommands(EngineContext ctx, MonitoredMaster master) {
 
@@ -30,7 +31,7 @@ record FailoverCommands(EngineContext ctx, MonitoredMaster master) {
       }
       new DownDetection(ctx, master).run(); // Tilt mode has kept the nodes' states as they were.
     }
-    if (busyError().isPresent() || !lacksReplica(command)) {
+    if (busyError().isPresent() || !needsNewReplies(command)) {
       begin(requestId, command);
       return;
     }
@@ -59,7 +60,7 @@ record FailoverCommands(EngineContext ctx, MonitoredMaster master) {
   void run() {
     for (DeferredCommand deferred : List.copyOf(master.requests.deferredCommands)) {
       if (master.nodes().stream().noneMatch(node -> owesInfo(node, deferred.since()))
-          || !lacksReplica(deferred.command())
+          || !needsNewReplies(deferred.command())
           || ctx.isDue(deferred.since() + Timings.WATCH_POLL)) {
         master.requests.deferredCommands.remove(deferred);
         begin(deferred.requestId(), deferred.command());
@@ -89,6 +90,11 @@ record FailoverCommands(EngineContext ctx, MonitoredMaster master) {
 
   private static boolean owesInfo(DataNode node, long since) {
     return !node.isDown() && (node.isInfoPending() || node.info().receivedAt() < since);
+  }
+
+  private boolean needsNewReplies(Event command) {
+    boolean mustPause = !(command instanceof Event.ForceFailover);
+    return lacksReplica(command) || (mustPause && master.node().link.isReconnecting());
   }
 
   private boolean lacksReplica(Event command) {

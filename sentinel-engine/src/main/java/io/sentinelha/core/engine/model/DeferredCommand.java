@@ -4,7 +4,7 @@ import io.sentinelha.core.engine.Event;
 
 /**
  * An operator's failover command that waits for new INFO replies, because the last ones show no
- * replica to promote.
+ * replica to promote, or the connection to the master is being replaced.
  *
  * @param since when the command arrived
  */

@@ -269,6 +269,11 @@ public final class MonitorLink {
     return command.isOpen();
   }
 
+  /** Whether the connection is missing, but does not count as lost yet. */
+  public boolean isReconnecting() {
+    return !command.isOpen() && !ctx.isDue(lostAt);
+  }
+
   /** Whether the first attempt to connect is under way, or a connection is younger than this. */
   public boolean isNewerThan(long millis) {
     return command.isOpen() ? command.openedAt() > ctx.now - millis : !hasEnded;
