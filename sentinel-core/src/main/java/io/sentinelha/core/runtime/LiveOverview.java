@@ -391,8 +391,7 @@ final class LiveOverview implements Overview, AutoCloseable {
   @Override
   public CompletableFuture<List<Precheck.Item>> precheck(PrimaryView master) {
     Observations observed = process.observe(view(), Map.of(), false);
-    return probe
-        .get()
+    return new PrecheckProbe(probe.get()::ask)
         .precheck(master, observed)
         .thenCombine(
             drift.precheck(master, observed),
