@@ -18,7 +18,7 @@ import java.util.function.Consumer;
  */
 record NodeProbe(LettuceLinks links, Executor engineThread) {
 
-  private static final long TIMEOUT_MILLIS = 1_500;
+  static final long TIMEOUT_MILLIS = 1_500;
 
   /** No caller waits this long, and how a server started cannot be asked again later. */
   private static final long REQUEST_MILLIS = 30_000;

@@ -18,11 +18,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 
 /** Reads the configuration of a group's nodes for a {@link Precheck}. */
 record PrecheckProbe(
     BiFunction<NodeView, List<String>, CompletableFuture<Answer<List<String>>>> ask) {
+
+  private static final long RETRY_MILLIS = 50;
 
   CompletableFuture<List<Precheck.Item>> precheck(PrimaryView primary, Observations observed) {
     List<NodeView> nodes = primary.nodes().toList();
@@ -60,7 +63,7 @@ record PrecheckProbe(
     for (NodePermission permission : NodePermission.values()) {
       permission
           .probe()
-          .map(words -> ask.apply(node, words).thenApply(Answer::error))
+          .map(words -> answer(node, words).thenApply(Answer::error))
           .map(reply -> reply.thenAccept(e -> e.ifPresent(text -> errors.put(permission, text))))
           .ifPresent(asked::add);
     }
@@ -68,7 +71,35 @@ record PrecheckProbe(
   }
 
   private CompletableFuture<Optional<List<String>>> query(NodeView node, List<String> words) {
-    return ask.apply(node, words).thenApply(Answer::value);
+    return answer(node, words).thenApply(Answer::value);
+  }
+
+  /**
+   * A node without a connection gets as much time as a slow one. It may just have restarted with
+   * another version, and the switchover itself would wait for it and promote it.
+   */
+  private CompletableFuture<Answer<List<String>>> answer(NodeView node, List<String> words) {
+    CompletableFuture<Answer<List<String>>> reply = new CompletableFuture<>();
+    askUntilAnswered(node, words, reply);
+    return reply.completeOnTimeout(Answer.none(), NodeProbe.TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  private void askUntilAnswered(
+      NodeView node, List<String> words, CompletableFuture<Answer<List<String>>> reply) {
+    if (reply.isDone()) {
+      return;
+    }
+    var unused =
+        ask.apply(node, words)
+            .thenAccept(
+                answer -> {
+                  if (node.isDown() || !answer.equals(Answer.none())) {
+                    reply.complete(answer);
+                  } else {
+                    CompletableFuture.delayedExecutor(RETRY_MILLIS, TimeUnit.MILLISECONDS)
+                        .execute(() -> askUntilAnswered(node, words, reply));
+                  }
+                });
   }
 
   private static <T> CompletableFuture<List<T>> all(List<CompletableFuture<T>> parts) {
