@@ -10,6 +10,7 @@ import io.sentinelha.core.status.Observations;
 import io.sentinelha.core.status.Precheck;
 import io.sentinelha.core.status.RemedyCommands;
 import io.sentinelha.core.status.nodeconfig.NodeConfig;
+import io.sentinelha.core.status.nodeconfig.NodeConfig.Contact;
 import io.sentinelha.core.status.nodeconfig.PromotionChecks;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
@@ -43,16 +44,16 @@ record PrecheckProbe(
     Optional<X509Certificate> certificate =
         Optional.ofNullable(observed.network().handshakes().get(node.address()))
             .flatMap(handshake -> handshake.path().stream().findFirst());
-    return all(NodeConfig.QUERIES.stream().map(words -> query(node, words)).toList())
+    return all(NodeConfig.QUERIES.stream().map(words -> answer(node, words)).toList())
         .thenCombineAsync(
             probeErrors(node),
             (replies, errors) ->
                 new NodeConfig(
                     node.address(),
-                    node.isDown(),
+                    contact(node, replies),
                     node.priority(),
                     NodeFacts.of(node),
-                    replies,
+                    replies.stream().map(Answer::value).toList(),
                     errors,
                     certificate));
   }
@@ -70,13 +71,16 @@ record PrecheckProbe(
     return all(asked).thenApply(done -> errors);
   }
 
-  private CompletableFuture<Optional<List<String>>> query(NodeView node, List<String> words) {
-    return answer(node, words).thenApply(Answer::value);
+  private static Contact contact(NodeView node, List<Answer<List<String>>> replies) {
+    if (node.isDown()) {
+      return Contact.DOWN;
+    }
+    return replies.contains(Answer.<List<String>>none()) ? Contact.SILENT : Contact.ANSWERED;
   }
 
   /**
-   * A node without a connection gets as much time as a slow one. It may just have restarted with
-   * another version, and the switchover itself would wait for it and promote it.
+   * A node without a connection gets as much time as a slow one. It may just have restarted, and
+   * the checks refuse a target that they could not read.
    */
   private CompletableFuture<Answer<List<String>>> answer(NodeView node, List<String> words) {
     CompletableFuture<Answer<List<String>>> reply = new CompletableFuture<>();

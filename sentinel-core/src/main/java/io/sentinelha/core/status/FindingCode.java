@@ -485,8 +485,8 @@ public enum FindingCode {
       "Finish the upgrade in the order that the remedy lists."),
   UNCHECKED(
       Section.PRECHECK,
-      "A node or the supervisor did not allow these checks.",
-      "Grant the permission that the remedy names, or compare the nodes yourself."),
+      "A node did not answer these checks, or a node or the supervisor did not allow them.",
+      "Wait for the node, grant the permission that the remedy names, or compare the nodes yourself."),
   EARLY_FULL_SYNC(
       Section.PRECHECK,
       "A master that [restarts quickly](failover.md#when-the-master-restarts) could send old data to its replicas. This is only a note.",

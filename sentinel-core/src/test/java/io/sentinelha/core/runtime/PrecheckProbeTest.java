@@ -10,12 +10,13 @@ import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.core.engine.machine.EngineFixture;
 import io.sentinelha.core.link.Answer;
 import io.sentinelha.core.status.Observations;
+import io.sentinelha.core.status.Precheck;
 import io.sentinelha.quorum.Epoch;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 /** The checks before a switchover, right after a replica has restarted with a newer version. */
@@ -28,30 +29,44 @@ final class PrecheckProbeTest {
   void aReplicaIsReadAsSoonAsItsConnectionIsReplaced() {
     Set<List<String>> asked = ConcurrentHashMap.newKeySet();
 
-    assertThat(findings(asked::add))
+    assertThat(check(query -> asked.add(query) ? Answer.none() : answer(query, "8.2.1")))
+        .extracting(Precheck.Item::text)
         .anyMatch(text -> text.contains("cannot load the dump of " + REPLICA + " (Redis 8.2.1)"))
         .noneMatch(text -> text.contains("not checked"));
   }
 
   @Test
-  void aReplicaThatStaysAwayIsReportedAsNotChecked() {
-    assertThat(findings(query -> true))
-        .anyMatch(text -> text.contains("logins on " + REPLICA + " were not checked"));
+  void aReplicaThatStaysAwayIsRefusedAsTheTarget() {
+    List<Precheck.Item> items = check(query -> Answer.none());
+
+    assertThat(items)
+        .filteredOn(Precheck.Item::blocks)
+        .singleElement()
+        .matches(item -> item.master().equals(Optional.of(REPLICA)));
+    assertThat(items)
+        .extracting(Precheck.Item::text)
+        .contains("logins on " + REPLICA + " were not checked: it did not answer");
+    assertThat(items).extracting(Precheck.Item::remedy).noneMatch(text -> text.contains("+acl"));
   }
 
-  private static List<String> findings(Predicate<List<String>> findsNoConnection) {
+  @Test
+  void aReplicaThatDeniesAQueryRemainsATarget() {
+    Answer<List<String>> denied = new Answer<>(Optional.empty(), Optional.of("NOPERM"));
+
+    assertThat(check(query -> query.get(0).equals("ACL") ? denied : answer(query, "7.0.15")))
+        .noneMatch(Precheck.Item::blocks)
+        .anyMatch(item -> item.text().endsWith("it refused ACL LIST"));
+  }
+
+  private static List<Precheck.Item> check(Function<List<String>, Answer<List<String>>> replica) {
     PrecheckProbe probe =
         new PrecheckProbe(
-            (node, words) -> {
-              if (node.address().equals(MASTER)) {
-                return completedFuture(answer(words, "7.0.15"));
-              }
-              return completedFuture(
-                  findsNoConnection.test(words) ? Answer.none() : answer(words, "8.2.1"));
-            });
-    return probe.precheck(group(), Observations.NONE).join().stream()
-        .map(item -> item.finding().text())
-        .toList();
+            (node, words) ->
+                completedFuture(
+                    node.address().equals(MASTER)
+                        ? answer(words, "7.0.15")
+                        : replica.apply(words)));
+    return probe.precheck(group(), Observations.NONE).join();
   }
 
   private static Answer<List<String>> answer(List<String> query, String version) {

@@ -30,8 +30,17 @@ public final class NodeConfig {
           List.of("CONFIG", "GET", "tls-client-cert-file"),
           List.of("INFO"));
 
+  /** Whether the node could be asked. A refusal is an answer too. */
+  public enum Contact {
+    ANSWERED,
+    /** A query got no reply, but the node is not marked as down yet. */
+    SILENT,
+    DOWN
+  }
+
   final Endpoint address;
   final boolean isDown;
+  final boolean isSilent;
   final boolean isPromotable;
   final Optional<ServerVersion> version;
   final Optional<String> masterAuth;
@@ -56,14 +65,15 @@ public final class NodeConfig {
    */
   public NodeConfig(
       Endpoint address,
-      boolean isDown,
+      Contact contact,
       int priority,
       NodeFacts facts,
       List<Optional<List<String>>> replies,
       Map<NodePermission, String> probeErrors,
       Optional<X509Certificate> certificate) {
     this.address = address;
-    this.isDown = isDown;
+    this.isDown = contact == Contact.DOWN;
+    this.isSilent = contact == Contact.SILENT;
     this.isPromotable = !isDown && priority != 0;
     this.version =
         replies

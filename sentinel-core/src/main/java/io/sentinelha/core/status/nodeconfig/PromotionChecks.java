@@ -27,6 +27,8 @@ import java.util.function.Predicate;
  */
 public final class PromotionChecks {
 
+  private static final String AWAIT_NODE = "wait until that server replies, and try again";
+
   private final List<Item> found = new ArrayList<>();
   private final RemedyCommands commands;
   private final List<NodeConfig> nodes;
@@ -58,6 +60,7 @@ public final class PromotionChecks {
       }
       check.users(master, candidate, settings.acceptedDifferences());
       check.certificateLogins(master, candidate);
+      check.answered(candidate);
     }
     if (!replicas.isEmpty()) {
       PermissionCheck permissions = new PermissionCheck(settings, commands);
@@ -262,18 +265,29 @@ public final class PromotionChecks {
     }
   }
 
-  private void unchecked(NodeConfig node) {
-    if (!node.isDown && (node.masterAuth.isEmpty() || node.users.isEmpty())) {
-      found.add(
-          Item.ofGroup(
-              FindingCode.UNCHECKED
-                  .advice(
-                      "logins on %s were not checked: it refused or did not answer %s"
-                          .formatted(
-                              node.address, node.users.isEmpty() ? "ACL LIST" : "CONFIG GET"),
-                      "compare masterauth, masteruser and ACL LIST of all nodes yourself, or give the"
-                          + " supervisors' user +config|get +acl|list")
-                  .about(node.address)));
+  /** The switchover would promote a replica that returns in time, whatever version it then runs. */
+  private void answered(NodeConfig candidate) {
+    if (candidate.isSilent) {
+      String text = candidate.address + " did not answer the checks, so its version is unknown";
+      Finding finding = FindingCode.UNCHECKED.advice(text, AWAIT_NODE).about(candidate.address);
+      found.add(Item.ifMasterIs(candidate.address, finding, true));
     }
+  }
+
+  private void unchecked(NodeConfig node) {
+    if (node.isSilent) {
+      loginsUnchecked(node, "it did not answer", AWAIT_NODE);
+    } else if (!node.isDown && (node.masterAuth.isEmpty() || node.users.isEmpty())) {
+      loginsUnchecked(
+          node,
+          "it refused " + (node.users.isEmpty() ? "ACL LIST" : "CONFIG GET"),
+          "compare masterauth, masteruser and ACL LIST of all nodes yourself, or give the"
+              + " supervisors' user +config|get +acl|list");
+    }
+  }
+
+  private void loginsUnchecked(NodeConfig node, String why, String remedy) {
+    String text = "logins on " + node.address + " were not checked: " + why;
+    found.add(Item.ofGroup(FindingCode.UNCHECKED.advice(text, remedy).about(node.address)));
   }
 }

@@ -60,7 +60,7 @@ final class PrecheckTest {
           List.of(acl.replace("#H", HASH).split("; ")).stream().map(u -> "user " + u).toList();
       return new NodeConfig(
           new Endpoint("h", port),
-          isDown,
+          isDown ? NodeConfig.Contact.DOWN : NodeConfig.Contact.ANSWERED,
           priority,
           NodeFacts.parse(info(versionInLastInfo.orElse(version))),
           List.of(
