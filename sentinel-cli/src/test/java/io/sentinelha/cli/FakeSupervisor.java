@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /** A stub supervisor on a real socket that monitors one master, {@code orders}. */
@@ -20,6 +21,9 @@ final class FakeSupervisor implements AutoCloseable {
 
   /** A master that does not report again after a switchover. */
   static final String HANGING = "hanging";
+
+  /** A master that is failed over right after the first request for its address. */
+  static final String MOVING = "moving";
 
   /** A replica without which writes would stop. */
   static final String NEEDED_REPLICA = "127.0.0.1:6381";
@@ -139,21 +143,24 @@ final class FakeSupervisor implements AutoCloseable {
   }
 
   private static void register(CommandRegistry registry, Past past) {
+    AtomicBoolean hasMoved = new AtomicBoolean();
     registry
         .line("sentinel|-2|admin|0 0 0||||sentinel|2.8.4||Answers")
-        .on("sentinel", call -> answer(past, call.args(), call.reply()));
+        .on("sentinel", call -> answer(past, hasMoved, call.args(), call.reply()));
   }
 
   String port() {
     return Integer.toString(server.port());
   }
 
-  private static void answer(Past past, Args request, ReplyBuffer reply) {
+  private static void answer(Past past, AtomicBoolean hasMoved, Args request, ReplyBuffer reply) {
     String word = request.text(1).toLowerCase(Locale.ROOT);
-    boolean known = request.count() < 3 || List.of("orders", HANGING).contains(request.text(2));
+    boolean known =
+        request.count() < 3 || List.of("orders", HANGING, MOVING).contains(request.text(2));
     if (word.equals("get-master-addr-by-name")) {
       if (known) {
-        reply.array(2).bulk("127.0.0.1").bulk("6379");
+        boolean isElsewhere = request.text(2).equals(MOVING) && hasMoved.getAndSet(true);
+        reply.array(2).bulk("127.0.0.1").bulk(isElsewhere ? "6380" : "6379");
       } else {
         reply.nilArray();
       }

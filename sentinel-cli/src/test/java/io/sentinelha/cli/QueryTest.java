@@ -238,6 +238,15 @@ final class QueryTest {
     assertThat(hanging.err()).contains("127.0.0.1:6379 has not confirmed that it replicates");
   }
 
+  @ParameterizedTest
+  @CsvSource({"switchover", "failover"})
+  void aMasterThatHasMovedSinceTheCommandBeganIsNotMovedAgain(String command) {
+    CliResult outcome = ask(command, FakeSupervisor.MOVING, "--yes");
+
+    assertThat(outcome.status()).isEqualTo(1);
+    assertThat(outcome.err()).contains("has moved from 127.0.0.1:6379 to 127.0.0.1:6380");
+  }
+
   @Test
   void aSwitchoverEndsWithTheNewAddress() throws Exception {
     JsonNode end =

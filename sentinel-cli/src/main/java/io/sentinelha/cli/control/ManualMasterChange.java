@@ -49,6 +49,17 @@ final class ManualMasterChange {
     return !currentAddress().equals(before);
   }
 
+  /** The checks and the operator's consent hold only for the master that the command began with. */
+  void requireSameMaster() {
+    String now = currentAddress();
+    if (!now.equals(before)) {
+      throw new CommandFailedException(
+          ("%s has moved from %s to %s since this command began, so the command changed nothing."
+                  + " 'sentinel explain' shows why; repeat the command to move it again")
+              .formatted(name, before, now));
+    }
+  }
+
   /** A lossless master that restarted without a role counts as down, and can be promoted itself. */
   boolean isPromotedAgain() {
     Instance then = new Instance(former);
@@ -80,6 +91,7 @@ final class ManualMasterChange {
       }
     }
     Consent.SCRIPTS_PROCEED.require("", isConfirmed);
+    requireSameMaster();
   }
 
   /** The link status comes from the last INFO, which is outdated for an unreachable replica. */

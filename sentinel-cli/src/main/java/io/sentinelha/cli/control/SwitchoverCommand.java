@@ -117,6 +117,7 @@ public final class SwitchoverCommand extends ClientCommand {
 
     SwitchoverPlan plan = SwitchoverPlan.of(wanted, facts);
     if (plan.isRefused()) {
+      change.requireSameMaster();
       throw new CommandFailedException(refusal(plan, facts.master(), reach));
     }
     plan.warnings().forEach(o -> err().println(TextValidator.visible("warning: " + o.text())));
