@@ -88,10 +88,18 @@ final class VoterProcess implements AutoCloseable {
     return ReportedVote.of(client.receive(WAIT_MILLIS));
   }
 
-  /** The current epoch that a restart would read from its files. */
-  long savedEpoch() throws ConfigException {
-    ConfigFile files = ConfigFile.open(ConfigSource.of(conf.toString()), Supervisor::newId);
-    return files.config().state().currentEpoch().value();
+  /**
+   * The current epoch that a restart would read from its files. A running voter can move a vote
+   * into the configuration between the reads of the two files, so that must not have changed.
+   */
+  long savedEpoch() throws ConfigException, IOException {
+    while (true) {
+      String before = Files.readString(conf);
+      ConfigFile files = ConfigFile.open(ConfigSource.of(conf.toString()), Supervisor::newId);
+      if (before.equals(Files.readString(conf))) {
+        return files.config().state().currentEpoch().value();
+      }
+    }
   }
 
   Path conf() {
