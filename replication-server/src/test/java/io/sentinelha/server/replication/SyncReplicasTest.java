@@ -213,6 +213,20 @@ final class SyncReplicasTest {
   }
 
   @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void requestsAroundTheOneThatFailsATransactionGetOneErrorEach(boolean hasBlocked)
+      throws Exception {
+    try (TestServer server = server("--sync-replicas-timeout", "600000");
+        RawClient client = server.connect()) {
+      // Behind a request that has blocked, the others run from the client's own buffer.
+      client.sendRaw(
+          (hasBlocked ? "BLPOP none 0.001" : "PING")
+              + "\r\nMULTI\r\nINCR a\r\nEXEC\r\nREPLICAOF 127.0.0.1 1\r\nPING\r\nPING\r\n");
+      assertThat(client.takeAll()).matches("(\\*-1|\\+PONG)\r\n\\+OK\r\n(-UNCONFIRMED .*\r\n){5}");
+    }
+  }
+
+  @ParameterizedTest
   @CsvSource({"CONFIG SET min-replicas-to-write 1, NOREPLICAS", "REPLICAOF 127.0.0.1 1, READONLY"})
   void refusedTransactionIsDisconnectedAtItsExec(String change, String refusal) throws Exception {
     try (TestServer server = server();

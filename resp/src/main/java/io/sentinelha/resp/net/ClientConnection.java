@@ -54,6 +54,14 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
   /** Whether further requests stay in the socket, since they cannot run and memory is short. */
   private boolean isHeldBack;
 
+  /** While requests run: their buffer. The query buffer is brought up to date only afterwards. */
+  private byte @Nullable [] running;
+
+  /** The part of {@link #running} behind the current request. */
+  private int behindFrom;
+
+  private int behindTo;
+
   private final QueryBuffer queryBuffer;
   private final InputReservation reservation;
   private final ReadSize reads;
@@ -239,12 +247,15 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
     if (output.isBackedUp() && from.replicaFeed() == null && from.subscriptions() == 0) {
       applyBackpressure();
     }
+    running = bytes;
+    behindTo = end;
     try {
       while (!from.isSuspended() && !congested) {
         int next = reader.read(bytes, at, end, maxBulkBytes, from.isAuthenticated());
         if (next < 0) {
           break;
         }
+        behindFrom = next;
         if (reader.args().count() == 0) {
           heartbeat(from);
         } else if (!server.server().dispatcher().execute(from, reader.args())) {
@@ -267,6 +278,8 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
       from.reply().error("ERR " + e.getMessage());
       from.closeAfterReply();
       at = end;
+    } finally {
+      running = null;
     }
     reader.releaseBuffer();
     server.countUnflushed((long) at - start + from.reply().pending());
@@ -455,13 +468,17 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
 
   @Override
   public int countWaitingRequests(int limit) {
+    return running == null
+        ? countRequests(queryBuffer.bytes(), queryBuffer.from(), queryBuffer.to(), limit)
+        : countRequests(running, behindFrom, behindTo, limit);
+  }
+
+  private static int countRequests(byte[] bytes, int from, int to, int limit) {
     RequestReader ahead = new RequestReader();
     int count = 0;
     try {
-      for (int at = queryBuffer.from(); at < queryBuffer.to() && count < limit; ) {
-        at =
-            ahead.read(
-                queryBuffer.bytes(), at, queryBuffer.to(), RequestReader.MAX_BULK_BYTES, true);
+      for (int at = from; at < to && count < limit; ) {
+        at = ahead.read(bytes, at, to, RequestReader.MAX_BULK_BYTES, true);
         if (at < 0) {
           break;
         }
