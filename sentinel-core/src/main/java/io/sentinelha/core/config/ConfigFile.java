@@ -62,6 +62,7 @@ public final class ConfigFile {
   private final ConfigInputs sources;
   private final StateWriter disk;
   private final SentinelConfig config;
+  private final Stored atOpen;
   private final HelloAuth helloAuth;
   private final VoteFile votes;
   private final boolean hasRecoveredVotes;
@@ -86,6 +87,9 @@ public final class ConfigFile {
   private OperatorEdits edits = OperatorEdits.NONE;
   private List<List<String>> initialUsers = List.of();
 
+  /** What {@link #config} was made from: both files, and their state without the vote file. */
+  private record Stored(List<String> lines, StateFileContent stateFile, DurableState state) {}
+
   private ConfigFile(ConfigInputs sources, ConfigReader.Loaded loaded, Supplier<String> newId)
       throws IOException, ConfigException {
     this.sources = sources;
@@ -97,6 +101,7 @@ public final class ConfigFile {
     } catch (IOException e) {
       throw ConfigException.ofFile(votes.toString(), IoReason.unreadable(e));
     }
+    this.atOpen = new Stored(loaded.lines(), loaded.saved(), read.state());
     this.helloAuth = loaded.result().state.helloAuth();
     this.hasRecoveredVotes = !config.state().equals(read.state());
     this.lines = loaded.lines();
@@ -232,6 +237,39 @@ public final class ConfigFile {
               + " without the 'sentinel myid' line");
     }
     lock = Optional.of(wanted);
+  }
+
+  /**
+   * Reserves the state as {@link #lock} does, and includes what a predecessor has saved since this
+   * file was opened. A supervisor that started without that could vote twice in one epoch.
+   *
+   * @return the file to use from now on, locked
+   * @throws IOException if another supervisor uses the state, or it has become invalid
+   */
+  public ConfigFile lockAndRefresh(Supplier<String> newId) throws IOException {
+    lock();
+    StateLock held = lock.orElseThrow();
+    ConfigFile current = this;
+    // Loading looks up host names, which is too slow in a DNS outage to repeat at every start.
+    if (!isAsStored()) {
+      lock = Optional.empty();
+      try {
+        current = openLocked(sources, held, newId);
+      } catch (ConfigException e) {
+        throw new IOException(e.getMessage(), e);
+      }
+    }
+    held.renew();
+    return current;
+  }
+
+  private boolean isAsStored() {
+    try {
+      return new ConfigReader(sources).finds(atOpen.lines(), atOpen.stateFile())
+          && votes.applyTo(atOpen.state()).equals(config.state());
+    } catch (ConfigException | IOException e) {
+      return false; // Loading reports it.
+    }
   }
 
   public void unlock() {

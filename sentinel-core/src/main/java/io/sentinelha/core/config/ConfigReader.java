@@ -76,6 +76,11 @@ final class ConfigReader {
     return new Loaded(result, lines, serverValues(stateFile, result), saved);
   }
 
+  /** Whether the main file and the state file have this content now. */
+  boolean finds(List<String> lines, StateFileContent saved) throws ConfigException {
+    return mainLines().equals(lines) && readStateFile().equals(saved) && problems.isEmpty();
+  }
+
   /** Warns about typographic quotes, invisible characters and unexpanded variables. */
   private static void warnOfPasteErrors(ConfigStatement statement, ParsedConfig result) {
     List<String> arguments = statement.arguments();

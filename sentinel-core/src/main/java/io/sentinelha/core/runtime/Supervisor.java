@@ -238,11 +238,11 @@ public final class Supervisor implements AutoCloseable {
       Owner owner,
       Optional<Recorder.Settings> recording)
       throws IOException {
-    file.lock();
+    ConfigFile locked = file.lockAndRefresh(Supervisor::newId);
     try {
-      return startLocked(file, observer, owner, recording);
+      return startLocked(locked, observer, owner, recording);
     } catch (IOException | RuntimeException e) {
-      file.unlock();
+      locked.unlock();
       throw e;
     }
   }

@@ -74,6 +74,30 @@ class VoteFileTest {
     return new DurableState(state.myId(), state.currentEpoch(), state.identity(), masters);
   }
 
+  @Test
+  void aSuccessorThatOpenedEarlyHasTheLastVoteOfAKilledPredecessor() throws Exception {
+    ConfigFileStateStore predecessor = start(FileOps.DISK);
+    ConfigFile early = home.open();
+    predecessor.save(with(FIRST, 0, 1), false);
+    assertThat(home.text(MAIN)).isEqualTo(CONFIG);
+
+    ConfigFile locked = early.lockAndRefresh(() -> ID);
+    locked.unlock();
+
+    assertThat(locked.config().state()).isEqualTo(with(FIRST, 0, 1));
+  }
+
+  @Test
+  void unchangedFilesAreNotLoadedAgainUnderTheLock() throws Exception {
+    start(FileOps.DISK).save(with(FIRST, 0, 1), false);
+    ConfigFile opened = home.open();
+
+    ConfigFile locked = opened.lockAndRefresh(() -> ID);
+    locked.unlock();
+
+    assertThat(locked).isSameAs(opened);
+  }
+
   @ParameterizedTest
   @ValueSource(ints = {1, 300})
   void aVoteIsOneWriteWhateverTheNumberOfMasters(int masters) throws Exception {
