@@ -45,7 +45,15 @@ final class MountedFileTest {
       int other = ports.get(1);
       try (ServerProcess second =
           ServerProcess.start(inContainer("--port " + other), directory, "second", other)) {
-        Await.until("the second supervisor exits", 60_000, () -> !second.isAlive());
+        Await.until(
+            "the second supervisor exits, although the first one saves while it waits",
+            60_000,
+            () -> {
+              for (int i = 0; i < 20; i++) {
+                Query.ok(port, "SENTINEL", "FLUSHCONFIG");
+              }
+              return !second.isAlive();
+            });
         assertThat(second.output()).contains("is in use by another supervisor");
       }
       supervisor.kill();

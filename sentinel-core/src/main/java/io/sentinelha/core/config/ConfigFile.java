@@ -131,7 +131,7 @@ public final class ConfigFile {
    */
   public static ConfigFile open(ConfigSource source, Supplier<String> newId)
       throws ConfigException {
-    return open(source, newId, FileOps.DISK);
+    return open(source, newId, LockKeepingFileOps.INSTANCE);
   }
 
   static ConfigFile open(ConfigSource source, Supplier<String> newId, FileOps files)
@@ -248,19 +248,17 @@ public final class ConfigFile {
    */
   public ConfigFile lockAndRefresh(Supplier<String> newId) throws IOException {
     lock();
-    StateLock held = lock.orElseThrow();
-    ConfigFile current = this;
     // Loading looks up host names, which is too slow in a DNS outage to repeat at every start.
-    if (!isAsStored()) {
-      lock = Optional.empty();
-      try {
-        current = openLocked(sources, held, newId);
-      } catch (ConfigException e) {
-        throw new IOException(e.getMessage(), e);
-      }
+    if (isAsStored()) {
+      return this;
     }
-    held.renew();
-    return current;
+    StateLock held = lock.orElseThrow();
+    lock = Optional.empty();
+    try {
+      return openLocked(sources, held, newId);
+    } catch (ConfigException e) {
+      throw new IOException(e.getMessage(), e);
+    }
   }
 
   private boolean isAsStored() {
@@ -405,8 +403,6 @@ public final class ConfigFile {
       return new Failed(e);
     } catch (IOException e) {
       return new Failed(Step.READ, Path.of(sources.name()), IoReason.of(e));
-    } finally {
-      lock.ifPresent(StateLock::renew);
     }
   }
 

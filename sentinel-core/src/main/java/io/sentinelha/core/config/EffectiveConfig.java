@@ -1,7 +1,6 @@
 package io.sentinelha.core.config;
 
 import io.sentinelha.core.engine.DurableState;
-import io.sentinelha.resp.file.FileOps;
 import io.sentinelha.resp.lines.ConfigLines;
 import io.sentinelha.resp.lines.ConfigTokens;
 import io.sentinelha.resp.lines.IoReason;
@@ -21,7 +20,7 @@ public record EffectiveConfig(SentinelConfig config, ConfigText text) {
 
   /** Files and directories that the configuration names need not exist on this host. */
   public static EffectiveConfig read(ConfigSource source) throws ConfigException {
-    ConfigInputs sources = ConfigInputs.open(source, FileOps.DISK);
+    ConfigInputs sources = ConfigInputs.open(source, LockKeepingFileOps.INSTANCE);
     ConfigReader.Loaded loaded = new ConfigReader(sources).read(true);
     SentinelConfig config = SentinelConfig.of(loaded.result(), () -> ParsedConfig.NO_ID);
     DurableState state;

@@ -2,7 +2,6 @@ package io.sentinelha.core.config;
 
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.resp.acl.AclValidator;
-import io.sentinelha.resp.file.FileOps;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -64,7 +63,10 @@ public record SentinelConfig(
   public static SentinelConfig read(ConfigSource source, Supplier<String> newId)
       throws ConfigException {
     return of(
-        new ConfigReader(ConfigInputs.open(source, FileOps.DISK)).read(false).result(), newId);
+        new ConfigReader(ConfigInputs.open(source, LockKeepingFileOps.INSTANCE))
+            .read(false)
+            .result(),
+        newId);
   }
 
   /**
@@ -73,7 +75,11 @@ public record SentinelConfig(
    */
   public static SentinelConfig readElsewhere(ConfigSource source, Supplier<String> newId)
       throws ConfigException {
-    return of(new ConfigReader(ConfigInputs.open(source, FileOps.DISK)).read(true).result(), newId);
+    return of(
+        new ConfigReader(ConfigInputs.open(source, LockKeepingFileOps.INSTANCE))
+            .read(true)
+            .result(),
+        newId);
   }
 
   static SentinelConfig of(ParsedConfig result, Supplier<String> newId) {

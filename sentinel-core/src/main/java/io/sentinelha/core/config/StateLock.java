@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
-import java.util.Set;
+import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -24,11 +24,11 @@ final class StateLock {
   private static final long RETRY_MILLIS = 50;
 
   /** POSIX locks belong to the process, so they do not exclude embedded supervisors. */
-  private static final Set<Path> HELD = ConcurrentHashMap.newKeySet();
+  private static final Map<Path, StateLock> HELD = new ConcurrentHashMap<>();
 
   private final Path file;
   private final boolean isOwnFile;
-  private @Nullable FileChannel channel;
+  private volatile @Nullable FileChannel channel;
 
   /**
    * @param isOwnFile whether the file exists only for the lock
@@ -40,7 +40,7 @@ final class StateLock {
 
   /** Returns false if another supervisor still has the lock after the wait. */
   boolean acquire(Duration wait) {
-    if (!HELD.add(file)) {
+    if (HELD.putIfAbsent(file, this) != null) {
       return false;
     }
     long deadline = System.nanoTime() + wait.toNanos();
@@ -59,10 +59,12 @@ final class StateLock {
   }
 
   private boolean tryLock() {
-    close();
     try {
-      channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-      if (channel.tryLock() == null) {
+      FileChannel opened =
+          FileChannel.open(
+              file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
+      channel = opened;
+      if (opened.tryLock() == null) {
         close();
         return false;
       }
@@ -72,11 +74,11 @@ final class StateLock {
     return true;
   }
 
-  /** Must follow every other use of the file: closing any descriptor ends a POSIX lock. */
-  void renew() {
-    if (!isOwnFile && !tryLock()) {
-      LOG.warn("another supervisor uses {}: give each its own file, or its own --state-dir", file);
-    }
+  /** The descriptor through which this process has locked a file. The caller must not close it. */
+  static @Nullable FileChannel channelOf(Path file) {
+    StateLock lock = HELD.get(file.toAbsolutePath().normalize());
+    FileChannel held = lock == null ? null : lock.channel;
+    return held != null && held.isOpen() ? held : null;
   }
 
   void release() {
