@@ -32,6 +32,9 @@ final class PersistentTestEngine implements AutoCloseable {
   private final HelperThread syncs = new HelperThread("sync", false);
   private long looks;
 
+  /** How far the wall clock is behind {@link #time}. */
+  private long uncountedMillis;
+
   /**
    * Starts the engine and loads its files.
    *
@@ -58,7 +61,7 @@ final class PersistentTestEngine implements AutoCloseable {
     client = new TestClient(engine);
     if (persistence.open() && load) {
       persistence.load();
-      await(() -> ended >= 0 || info("loading").equals("0"));
+      awaitHelpers(() -> ended >= 0 || info("loading").equals("0"));
     }
   }
 
@@ -79,7 +82,7 @@ final class PersistentTestEngine implements AutoCloseable {
   private final class Ticking implements ServerClock {
     @Override
     public long millis() {
-      return time.millis();
+      return time.millis() - uncountedMillis;
     }
 
     @Override
@@ -121,11 +124,21 @@ final class PersistentTestEngine implements AutoCloseable {
 
   /** Advances the time until a condition holds. */
   void await(BooleanSupplier condition) {
+    await(condition, 0);
+  }
+
+  /** Runs the timers but stops the wall clock, so that a slow helper thread expires no keys. */
+  void awaitHelpers(BooleanSupplier condition) {
+    await(condition, 1);
+  }
+
+  private void await(BooleanSupplier condition, int uncountedPerTurn) {
     long end = System.nanoTime() + PATIENCE_NANOS;
     for (int i = 0; !condition.getAsBoolean(); i++) {
       if (System.nanoTime() > end) {
         throw new IllegalStateException("waited for too long");
       }
+      uncountedMillis += uncountedPerTurn;
       turn();
       if (i % 100 == 0) {
         engine.cron();

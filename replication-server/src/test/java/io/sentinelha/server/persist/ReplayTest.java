@@ -24,7 +24,7 @@ final class ReplayTest {
     PersistentTestEngine server = PersistentTestEngine.beforeLoading(folder, ON);
     server.time.pass(millis);
     server.persistence.load();
-    server.await(() -> server.ended >= 0 || server.info("loading").equals("0"));
+    server.awaitHelpers(() -> server.ended >= 0 || server.info("loading").equals("0"));
     assertThat(server.ended).isEqualTo(-1);
     return server;
   }
@@ -58,7 +58,7 @@ final class ReplayTest {
         server.line(
             "CONFIG SET aof-use-rdb-preamble " + (rewritten.equals("as a dump") ? "yes" : "no"));
         server.line("BGREWRITEAOF");
-        server.await(() -> server.info("aof_rewrite_in_progress").equals("0"));
+        server.awaitHelpers(() -> server.info("aof_rewrite_in_progress").equals("0"));
       }
       server.line("INCR hits");
       server.line("INCR hits");
