@@ -25,6 +25,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The launcher divides the memory of a container, which -XX:MaxRAM stands in for. */
 @SharesCores
@@ -58,19 +60,25 @@ final class MemoryLimitTest {
     }
   }
 
-  @Test
-  void pipelinesWaitInTheirSocketsDuringAWritePause() throws Exception {
+  /**
+   * The query buffers count as used memory, and may take 12 MB here. That fits beside 62 MB of
+   * values. Beside 66 MB it may not, and then a write is refused, but no client is disconnected.
+   */
+  @ParameterizedTest
+  @CsvSource({"62, OK", "66, OK|OOM the dataset has reached .*"})
+  void pipelinesWaitInTheirSocketsDuringAWritePause(int megabytes, String replies)
+      throws Exception {
     String value = "x".repeat(10_000);
     try (ServerProcess server = startIn256Megabytes();
         RespClient admin = new RespClient(server.port, WAIT_MILLIS)) {
-      fill(admin, 66);
+      fill(admin, megabytes);
       admin.call("CLIENT", "PAUSE", "3000", "WRITE");
 
       runAtOnce(
           300,
           () -> {
             try (RespClient writer = new RespClient(server.port, WAIT_MILLIS)) {
-              pipeline(writer, 20, "OK", "SET", "key", value);
+              pipeline(writer, 20, replies, "SET", "key", value);
             }
             return null;
           });
@@ -125,7 +133,7 @@ final class MemoryLimitTest {
       client.send(request);
     }
     for (int i = 0; i < times; i++) {
-      assertThat(RespClient.text(client.receive(WAIT_MILLIS))).isEqualTo(expected);
+      assertThat(RespClient.text(client.receive(WAIT_MILLIS))).matches(expected);
     }
   }
 
