@@ -98,7 +98,9 @@ public final class HeapHeadroom {
       return true;
     }
     heap.collect();
-    return heap.maxBytes() - heap.usedBytes() - bytes >= 2 * lastReserve();
+    // More than one reserve, or the next GC would follow at once. Less than the two at which a
+    // master stops writing, because a load needs buffers beside the master's data.
+    return heap.maxBytes() - heap.usedBytes() - bytes >= lastReserve() * 3 / 2;
   }
 
   /** Whether the heap, including garbage, is so full that {@link #isExhausted} must be asked. */

@@ -82,6 +82,24 @@ final class HeapHeadroomTest {
     assertThat(heap.collections).isEqualTo(3);
   }
 
+  @Test
+  void loadAcceptsTheMostThatAMasterDoes() {
+    while (!room.isExhausted()) {
+      heap.live += MIB;
+    }
+    heap.garbage = heap.maxBytes() - heap.live;
+
+    assertThat(room.fitsBeforeReserve(10 * MIB)).as("with the load's buffers").isTrue();
+  }
+
+  @Test
+  void loadFailsWhereGcWouldFollowGc() {
+    heap.live = 955 * MIB;
+    heap.garbage = 20 * MIB;
+
+    assertThat(room.fitsBeforeReserve(0)).isFalse();
+  }
+
   private static final class ModelHeap extends HeapHeadroom.Heap {
     long live;
     long garbage;
