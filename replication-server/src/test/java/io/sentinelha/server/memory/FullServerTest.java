@@ -74,9 +74,9 @@ final class FullServerTest {
       }
       restart("yes", digest);
       restart("no", digest);
-    } catch (IOException e) {
+    } catch (IOException | AssertionError e) {
       String log = Files.readString(directory.resolve("server.log"));
-      throw new AssertionError(log.substring(Math.max(0, log.length() - 1500)), e);
+      throw new AssertionError(e + "\n" + log.substring(Math.max(0, log.length() - 1500)), e);
     }
   }
 
