@@ -2,7 +2,8 @@ package io.sentinelha.group;
 
 import io.sentinelha.resp.net.Addresses;
 import java.io.IOException;
-import java.net.ServerSocket;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -36,9 +37,15 @@ public final class Ports {
     return List.copyOf(found);
   }
 
+  /**
+   * Binds without listening. A child process that is just starting keeps this socket open for a
+   * moment, and a listening one would then block the port.
+   */
   private static boolean isFree(int port) {
-    try (ServerSocket socket = new ServerSocket(port, 1, Addresses.LOOPBACK)) {
-      return socket.isBound();
+    try (Socket socket = new Socket()) {
+      socket.setReuseAddress(true);
+      socket.bind(new InetSocketAddress(Addresses.LOOPBACK, port));
+      return true;
     } catch (IOException e) {
       return false;
     }
