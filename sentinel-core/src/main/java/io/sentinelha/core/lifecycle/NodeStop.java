@@ -119,12 +119,14 @@ public record NodeStop(Confirmations group, NodeView self, StopRequests requests
     return expected >= group.needed(writer);
   }
 
-  /** If the supervisor on a node's machine has stopped too, that machine is shutting down. */
+  /**
+   * If the supervisor on a node's machine has stopped too, that machine is shutting down or off.
+   */
   private boolean isRestarting(NodeView node) {
     return requests.mayBeRestarting(node, group.now())
         && master().peers().stream()
             .filter(peer -> peer.address().host().equals(node.address().host()))
-            .allMatch(peer -> peer.link().connected());
+            .allMatch(peer -> peer.link().connected() && !peer.isDown());
   }
 
   /** The replicas that stay and may become the master, the best first. */

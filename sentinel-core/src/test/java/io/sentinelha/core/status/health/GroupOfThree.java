@@ -79,6 +79,29 @@ public final class GroupOfThree {
     return with(node, "run_id:" + "f".repeat(40));
   }
 
+  /** Adds a connected supervisor on the node's machine, which never answers a PING. */
+  GroupOfThree withSupervisorOn(Endpoint node) {
+    String hello = "%s,26379,%s,0,%s,%s,6379,0";
+    engine.feed(
+        new Event.HelloTold(
+            hello.formatted(node.host(), "b".repeat(40), EngineFixture.NAME, MASTER.host())));
+    engine.connect(new Endpoint(node.host(), 26379));
+    return this;
+  }
+
+  /** Advances time, while the running nodes answer PING. */
+  GroupOfThree after(long millis) {
+    for (long passed = 0; passed < millis; passed += 100) {
+      engine.advance(100);
+      NODES.stream()
+          .filter(node -> !stopped.contains(node))
+          .map(engine::channel)
+          .map(open -> new Event.PingAnswered(open.link(), open.attempt(), Event.PingReply.PONG))
+          .forEach(engine::feed);
+    }
+    return this;
+  }
+
   /** Five seconds ago, the master had half of its present offset. */
   public RemedyCommands commands() {
     return facts().commands();

@@ -114,6 +114,21 @@ final class RunningNodeTest {
     assertThat(stop(group.without(SECOND), MASTER, 0)).isEqualTo(Kind.STOP);
   }
 
+  /** A power cut closes no connection. */
+  @Test
+  void noNodeWaitsForAMachineWhoseSupervisorIsDownButStillConnected() {
+    GroupOfThree group = new GroupOfThree("guarded").withSupervisorOn(FIRST);
+    assertThat(ask(group, FIRST)).isEqualTo(Kind.STOP);
+    assertThat(stop(group.without(FIRST), SECOND, 0)).isEqualTo(Kind.TRY_AGAIN);
+
+    group.after(3_000);
+
+    assertThat(group.facts().master().peers())
+        .singleElement()
+        .matches(peer -> peer.isDown() && peer.link().connected());
+    assertThat(stop(group, SECOND, 0)).isEqualTo(Kind.STOP);
+  }
+
   @Test
   void aReplicaDoesNotWaitForAMasterThatIsGone() {
     assertThat(stop(new GroupOfThree("guarded").without(MASTER), FIRST, 0)).isEqualTo(Kind.STOP);
