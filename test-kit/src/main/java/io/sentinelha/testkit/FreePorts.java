@@ -2,7 +2,9 @@ package io.sentinelha.testkit;
 
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -28,8 +30,11 @@ public final class FreePorts {
     int first = RESERVATION.getLocalPort() + 1;
     for (int tries = 0; tries < BLOCK_SIZE; tries++) {
       int port = first + Math.floorMod(NEXT.getAndIncrement(), BLOCK_SIZE - 1);
-      try (ServerSocket probe = listen(port)) {
-        return probe.getLocalPort();
+      // No listening: a child process that is just starting would keep the port blocked.
+      try (Socket probe = new Socket()) {
+        probe.setReuseAddress(true);
+        probe.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+        return port;
       } catch (IOException e) {
         // In use: try the next port.
       }
