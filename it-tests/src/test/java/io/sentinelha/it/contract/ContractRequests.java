@@ -271,7 +271,11 @@ final class ContractRequests {
           "sentinel set mymaster master-reboot-down-after-period 0",
           "sentinel set mymaster master-reboot-down-after-period 00",
           "sentinel set mymaster master-reboot-down-after-period -1",
-          "sentinel set mymaster master-reboot-down-after-period x",
+          "sentinel set mymaster master-reboot-down-after-period x");
+
+  /** Settings that make a supervisor reconnect to the data nodes. */
+  static final List<String> LOGIN =
+      List.of(
           "sentinel set mymaster auth-user",
           "sentinel set mymaster auth-user ''",
           "sentinel set mymaster auth-pass ''");

@@ -10,9 +10,12 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -22,8 +25,12 @@ import org.junit.jupiter.params.provider.MethodSource;
  * {@link ReplyMasking} removes and {@link Deviation} lists.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @SharesCores
 final class ContractTest {
+
+  /** Last, because a reconnection can change the flags after a health check has passed. */
+  private static final int RECONNECTS = Order.DEFAULT + 1;
 
   @AutoClose private SharedGroup twins;
 
@@ -51,6 +58,13 @@ final class ContractTest {
   }
 
   @Test
+  @Order(RECONNECTS)
+  void repliesToLoginSettingsAreTheSame() throws IOException {
+    repliesAreTheSame(ContractRequests.LOGIN);
+  }
+
+  @Test
+  @Order(RECONNECTS)
   void everyDeviationIsNeeded() throws IOException {
     for (Deviation deviation : Deviation.ALL) {
       List<String> answers = twins.answers(deviation.request());
