@@ -34,7 +34,7 @@
   </modules>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- A fixed timestamp for all archive entries makes the build reproducible. -->
     <project.build.outputTimestamp>2027-01-06T00:00:00Z</project.build.outputTimestamp>
@@ -44,18 +44,20 @@
     <first-tier.tags>!(${second-tier.tags})</first-tier.tags>
     <!-- The number of test JVMs in the modules whose tests often wait, or that others wait for. -->
     <unit.forks>1</unit.forks>
+    <!-- Netty uses Unsafe and a native library, which the JVM warns about unless they are allowed. -->
+    <jvm.test.args>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</jvm.test.args>
     <!-- Most tests end before the optimizing compiler would pay off. -->
     <jit.test.args>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</jit.test.args>
     <!-- For the modules whose tests compute for minutes. -->
     <long.jit.test.args>@../test-kit/jit.options</long.jit.test.args>
     <errorprone.args>-XepDisableWarningsInGeneratedCode</errorprone.args>
 
-    <archunit.version>1.5.0</archunit.version>
-    <asm.version>9.9.1</asm.version>
+    <archunit.version>1.5.1</archunit.version>
+    <asm.version>9.11.1</asm.version>
     <assertj.version>3.27.7</assertj.version>
-    <awaitility.version>4.3.0</awaitility.version>
-    <errorprone.version>2.42.0</errorprone.version>
-    <google-java-format.version>1.28.0</google-java-format.version>
+    <awaitility.version>4.4.1</awaitility.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <google-java-format.version>2.0.0</google-java-format.version>
     <jackson.version>2.23.1</jackson.version>
     <jedis.version>8.0.2</jedis.version>
     <jspecify.version>1.0.1</jspecify.version>
@@ -65,9 +67,9 @@
     <micrometer.version>1.18.1</micrometer.version>
     <!-- The newest of the 4.2 line whose native epoll jars are published. -->
     <netty.version>4.2.22.Final</netty.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <picocli.version>4.7.7</picocli.version>
-    <redisson.version>4.8.0</redisson.version>
+    <redisson.version>4.9.0</redisson.version>
     <slf4j.version>2.0.20</slf4j.version>
     <spring-data-redis.version>4.2.1</spring-data-redis.version>
     <testcontainers.version>2.0.5</testcontainers.version>
@@ -245,17 +247,17 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.4.0</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -275,7 +277,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <argLine>${jvm.test.args} ${jit.test.args} -XX:+UseSerialGC</argLine>
             <trimStackTrace>false</trimStackTrace>
@@ -303,7 +305,7 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.5.0</version>
+          <version>3.8.1</version>
         </plugin>
       </plugins>
     </pluginManagement>
@@ -311,7 +313,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.7.0</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <id>environment-and-dependencies</id>
@@ -321,10 +323,10 @@
             <configuration>
               <rules>
                 <requireJavaVersion>
-                  <version>[17,)</version>
+                  <version>[25,)</version>
                 </requireJavaVersion>
                 <requireMavenVersion>
-                  <version>[3.8.7,)</version>
+                  <version>[3.10,)</version>
                 </requireMavenVersion>
                 <banDuplicatePomDependencyVersions/>
               </rules>
@@ -387,11 +389,11 @@
       </properties>
     </profile>
     <profile>
-      <!-- Static analysis, on the JDKs that Error Prone supports. It runs inside Maven's JVM,
-           so .mvn/jvm.config opens the compiler's packages to it. -->
+      <!-- Static analysis. It runs inside Maven's JVM, so .mvn/jvm.config opens the compiler's
+           packages to it. A newer JDK may change those, and then builds without it. -->
       <id>checks</id>
       <activation>
-        <jdk>[17,26)</jdk>
+        <jdk>[25,26)</jdk>
       </activation>
       <build>
         <plugins>
@@ -458,17 +460,17 @@
       </build>
     </profile>
     <profile>
-      <!-- google-java-format 1.28.0 uses javac internals that changed in JDK 25. -->
+      <!-- The formatter also uses the compiler's packages. -->
       <id>format</id>
       <activation>
-        <jdk>[17,25)</jdk>
+        <jdk>[25,26)</jdk>
       </activation>
       <build>
         <plugins>
           <plugin>
             <groupId>com.diffplug.spotless</groupId>
             <artifactId>spotless-maven-plugin</artifactId>
-            <version>3.11.0</version>
+            <version>3.12.0</version>
             <configuration>
               <java>
                 <googleJavaFormat>
@@ -490,25 +492,6 @@
       </build>
     </profile>
     <profile>
-      <!-- Netty uses Unsafe, which JDK 24 and later warn about unless it is allowed. -->
-      <id>jdk24-and-later</id>
-      <activation>
-        <jdk>[24,)</jdk>
-      </activation>
-      <properties>
-        <jvm.test.args>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</jvm.test.args>
-      </properties>
-    </profile>
-    <profile>
-      <id>jdk-before-24</id>
-      <activation>
-        <jdk>(,24)</jdk>
-      </activation>
-      <properties>
-        <jvm.test.args>-Xshare:auto</jvm.test.args>
-      </properties>
-    </profile>
-    <profile>
       <!-- mvn -Prelease package: also builds a sources jar and a Javadoc jar for each module. -->
       <id>release</id>
       <build>
@@ -516,7 +499,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-source-plugin</artifactId>
-            <version>3.3.1</version>
+            <version>3.5.0</version>
             <executions>
               <execution>
                 <goals>
@@ -528,7 +511,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-javadoc-plugin</artifactId>
-            <version>3.11.2</version>
+            <version>3.12.0</version>
             <configuration>
               <doclint>none</doclint>
               <quiet>true</quiet>

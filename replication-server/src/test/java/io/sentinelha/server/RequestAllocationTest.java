@@ -59,7 +59,7 @@ final class RequestAllocationTest {
     ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     return Thread.getAllStackTraces().keySet().stream()
         .filter(thread -> thread.getName().startsWith("data-"))
-        .mapToLong(thread -> threads.getThreadAllocatedBytes(thread.getId()))
+        .mapToLong(thread -> threads.getThreadAllocatedBytes(thread.threadId()))
         .sum();
   }
 }

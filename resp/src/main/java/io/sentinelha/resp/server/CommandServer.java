@@ -53,6 +53,7 @@ public abstract class CommandServer {
    *
    * @param scheduler runs tasks on the thread that calls the server
    */
+  @SuppressWarnings("this-escape") // The parts only keep the reference.
   protected CommandServer(
       ServerClock clock,
       RandomGenerator random,
