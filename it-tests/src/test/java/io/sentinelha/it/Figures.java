@@ -11,8 +11,7 @@ public final class Figures implements TestExecutionListener {
   public void reportingEntryPublished(TestIdentifier test, ReportEntry entry) {
     entry
         .getKeyValuePairs()
-        .forEach(
-            (key, value) ->
-                System.out.println("figure: " + test.getDisplayName() + ": " + key + ": " + value));
+        .forEach((key, value) ->
+            System.out.println("figure: " + test.getDisplayName() + ": " + key + ": " + value));
   }
 }

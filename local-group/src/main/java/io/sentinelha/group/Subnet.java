@@ -35,11 +35,8 @@ record Subnet(Network network, String prefix) implements AutoCloseable {
     Ipam.Config range = new Ipam.Config().withSubnet(prefix + ".0/24").withGateway(prefix + ".1");
     Network network =
         Network.builder()
-            .createNetworkCmdModifier(
-                command ->
-                    command
-                        .withLabels(DockerEngine.labels())
-                        .withIpam(new Ipam().withConfig(range)))
+            .createNetworkCmdModifier(command ->
+                command.withLabels(DockerEngine.labels()).withIpam(new Ipam().withConfig(range)))
             .build();
     network.getId(); // Creates the network.
     return network;

@@ -104,21 +104,17 @@ final class FailoverMeters {
         gauges.named(
             "sentinelha_last_switch_timestamp_seconds",
             "Time at which this supervisor last saw the master change");
-    switches.forEach(
-        (name, last) ->
-            gauge.add(last.timeMillis / 1e3, Gauges.MASTER, name, "trigger", last.trigger));
+    switches.forEach((name, last) ->
+        gauge.add(last.timeMillis / 1e3, Gauges.MASTER, name, "trigger", last.trigger));
     Gauges.Family outage =
         gauges.named(
             "sentinelha_last_switch_outage_seconds",
             "Outage of the last change of master, if this supervisor led it");
-    switches.forEach(
-        (name, last) -> {
-          if (last.account.standing() == Account.Standing.LEADER) {
-            last.account
-                .outage()
-                .ifPresent(millis -> outage.add(millis / 1e3, Gauges.MASTER, name));
-          }
-        });
+    switches.forEach((name, last) -> {
+      if (last.account.standing() == Account.Standing.LEADER) {
+        last.account.outage().ifPresent(millis -> outage.add(millis / 1e3, Gauges.MASTER, name));
+      }
+    });
     return gauges.build();
   }
 

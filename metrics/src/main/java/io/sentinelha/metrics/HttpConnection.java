@@ -143,14 +143,13 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     restartTimeout(ctx);
     router
         .handle(asked)
-        .thenAccept(
-            page -> {
-              if (ctx.executor().inEventLoop()) {
-                deliver(ctx, request, page);
-              } else {
-                ctx.executor().execute(() -> deliver(ctx, request, page));
-              }
-            });
+        .thenAccept(page -> {
+          if (ctx.executor().inEventLoop()) {
+            deliver(ctx, request, page);
+          } else {
+            ctx.executor().execute(() -> deliver(ctx, request, page));
+          }
+        });
   }
 
   private static EndpointRequest read(HttpRequest request) {
@@ -215,12 +214,11 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     answering = true;
     if (keepAlive) {
       ctx.writeAndFlush(response)
-          .addListener(
-              sent -> {
-                answering = false;
-                slots.markIdle(ctx.channel());
-                restartTimeout(ctx);
-              });
+          .addListener(sent -> {
+            answering = false;
+            slots.markIdle(ctx.channel());
+            restartTimeout(ctx);
+          });
     } else {
       response.headers().set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
       ctx.writeAndFlush(response).addListener(ChannelFutureListener.CLOSE);

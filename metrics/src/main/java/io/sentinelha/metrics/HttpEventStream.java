@@ -47,11 +47,10 @@ record HttpEventStream(Channel channel) implements Consumer<EventFeed.Item> {
                 () -> stream.write(":\n\n"), 0, HEARTBEAT_SECONDS, TimeUnit.SECONDS);
     channel
         .closeFuture()
-        .addListener(
-            closed -> {
-              feed.remove(stream);
-              heartbeat.cancel(false);
-            });
+        .addListener(closed -> {
+          feed.remove(stream);
+          heartbeat.cancel(false);
+        });
     return true;
   }
 

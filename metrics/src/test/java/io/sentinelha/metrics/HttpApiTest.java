@@ -74,20 +74,20 @@ final class HttpApiTest {
       delimiter = '|',
       textBlock =
           """
-      primary?node=127.0.0.1:6379 | 200 master
-      primary?node=127.0.0.1:6380 | 503 the master is 127.0.0.1:6379
-      replica?node=127.0.0.1:6379 | 503 it is not a replica
-      replica?node=127.0.0.1:6381 | 503 it is down
-      replica?node=127.0.0.1:6380&lag=100 | 200 replica
-      replica?node=127.0.0.1:6380&lag=99  | 503 it lags by 100 bytes
-      primary                     | 400 missing parameter
-      replica?node=x&lag=1MB      | 400 lag must be a number
-      history?count=3             | 200 {"apiVersion":"v1","kind":"FailoverList","items":[{"count":"3"}]}
-      history?count=0             | 400 count must be a number from 1
-      what-if                     | 200 {"apiVersion":"v1","kind":"ForecastList","items":[{"name":"a/b+c"}]}
-      explain                     | 404 no such failover
-      failover                    | 405 only POST
-      """)
+          primary?node=127.0.0.1:6379 | 200 master
+          primary?node=127.0.0.1:6380 | 503 the master is 127.0.0.1:6379
+          replica?node=127.0.0.1:6379 | 503 it is not a replica
+          replica?node=127.0.0.1:6381 | 503 it is down
+          replica?node=127.0.0.1:6380&lag=100 | 200 replica
+          replica?node=127.0.0.1:6380&lag=99  | 503 it lags by 100 bytes
+          primary                     | 400 missing parameter
+          replica?node=x&lag=1MB      | 400 lag must be a number
+          history?count=3             | 200 {"apiVersion":"v1","kind":"FailoverList","items":[{"count":"3"}]}
+          history?count=0             | 400 count must be a number from 1
+          what-if                     | 200 {"apiVersion":"v1","kind":"ForecastList","items":[{"name":"a/b+c"}]}
+          explain                     | 404 no such failover
+          failover                    | 405 only POST
+          """)
   void answersAboutAMaster(String path, String answer) throws Exception {
     assertThat(ask("GET", MASTER + path, "")).startsWith(answer);
   }
@@ -97,12 +97,12 @@ final class HttpApiTest {
       delimiter = '|',
       textBlock =
           """
-      POST | switchover?too=h:1        | parameter 'too' is unknown; this route takes to, timeout and check
-      POST | switchover?to=h:1&to=h:2  | parameter 'to' is given more than once
-      POST | failover?to=h:1           | parameter 'to' is unknown; this route takes none
-      POST | pause?for=900             | parameter 'for' is unknown; this route takes seconds
-      GET  | replica?node=h:1&maxlag=1 | parameter 'maxlag' is unknown; this route takes node and lag
-      """)
+          POST | switchover?too=h:1        | parameter 'too' is unknown; this route takes to, timeout and check
+          POST | switchover?to=h:1&to=h:2  | parameter 'to' is given more than once
+          POST | failover?to=h:1           | parameter 'to' is unknown; this route takes none
+          POST | pause?for=900             | parameter 'for' is unknown; this route takes seconds
+          GET  | replica?node=h:1&maxlag=1 | parameter 'maxlag' is unknown; this route takes node and lag
+          """)
   void aParameterThatWouldBeIgnoredIsRefused(String method, String path, String reason)
       throws Exception {
     assertThat(ask(method, MASTER + path, TOKEN)).isEqualTo("400 the " + reason);

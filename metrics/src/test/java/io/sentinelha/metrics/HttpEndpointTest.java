@@ -257,14 +257,13 @@ final class HttpEndpointTest {
   @Test
   void anAddressThatIsTakenIsNamed() {
     assertThatExceptionOfType(IOException.class)
-        .isThrownBy(
-            () ->
-                HttpEndpoint.open(
-                        new HttpEndpoint.Address("127.0.0.1", endpoint.port(), Optional.empty()),
-                        metrics,
-                        health::get,
-                        new FixedSupervisor().api(Optional.empty()))
-                    .close())
+        .isThrownBy(() ->
+            HttpEndpoint.open(
+                    new HttpEndpoint.Address("127.0.0.1", endpoint.port(), Optional.empty()),
+                    metrics,
+                    health::get,
+                    new FixedSupervisor().api(Optional.empty()))
+                .close())
         .withMessageStartingWith(
             "cannot listen for metrics on 127.0.0.1:" + endpoint.port() + ": ");
   }

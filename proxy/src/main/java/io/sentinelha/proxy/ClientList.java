@@ -32,14 +32,13 @@ final class ClientList {
         entries.stream()
             .flatMap(entry -> entry.server().stream())
             .distinct()
-            .map(
-                server -> {
-                  CompletableFuture<Map<String, String>> answer = new CompletableFuture<>();
-                  service.probeOf(server).ifPresent(probe -> probe.listClients(answer::complete));
-                  return answer
-                      .completeOnTimeout(Map.of(), SERVER_SECONDS, TimeUnit.SECONDS)
-                      .thenAccept(found -> ids.put(server, found));
-                })
+            .map(server -> {
+              CompletableFuture<Map<String, String>> answer = new CompletableFuture<>();
+              service.probeOf(server).ifPresent(probe -> probe.listClients(answer::complete));
+              return answer
+                  .completeOnTimeout(Map.of(), SERVER_SECONDS, TimeUnit.SECONDS)
+                  .thenAccept(found -> ids.put(server, found));
+            })
             .toArray(CompletableFuture<?>[]::new);
     return CompletableFuture.allOf(answers)
         .thenApply(done -> entries.stream().map(e -> e.toLine(service.section.name, ids)).toList());

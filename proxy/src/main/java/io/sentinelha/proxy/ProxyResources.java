@@ -96,13 +96,12 @@ final class ProxyResources implements Transport, AutoCloseable {
 
   @Override
   public void resolve(HostPort address, EventLoop loop, Consumer<InetSocketAddress> then) {
-    resolver.execute(
-        () -> {
-          InetSocketAddress resolved = addresses.of(address);
-          if (!loop.isShuttingDown()) {
-            loop.execute(() -> then.accept(resolved));
-          }
-        });
+    resolver.execute(() -> {
+      InetSocketAddress resolved = addresses.of(address);
+      if (!loop.isShuttingDown()) {
+        loop.execute(() -> then.accept(resolved));
+      }
+    });
   }
 
   @Override
@@ -121,12 +120,11 @@ final class ProxyResources implements Transport, AutoCloseable {
         .option(ChannelOption.AUTO_CLOSE, false)
         .handler(tls == null ? handler : behindTls(tls, address, handler))
         .connect(address)
-        .addListener(
-            done -> {
-              if (!done.isSuccess() && !done.isCancelled()) {
-                addresses.failed(address);
-              }
-            });
+        .addListener(done -> {
+          if (!done.isSuccess() && !done.isCancelled()) {
+            addresses.failed(address);
+          }
+        });
   }
 
   void keepAlive(KeepAlive.SocketOptions socket) {

@@ -54,14 +54,13 @@ final class ScriptLoader extends ChannelInboundHandlerAdapter {
     progressAt = resources.nowMillis();
     ChannelFuture attempt = resources.connect(resources.control, server, tls, this);
     channel = attempt.channel();
-    attempt.addListener(
-        connected -> {
-          if (connected.isSuccess()) {
-            attempt.channel().closeFuture().addListener(closed -> finish(then));
-          } else {
-            finish(then);
-          }
-        });
+    attempt.addListener(connected -> {
+      if (connected.isSuccess()) {
+        attempt.channel().closeFuture().addListener(closed -> finish(then));
+      } else {
+        finish(then);
+      }
+    });
   }
 
   private void finish(Consumer<Outcome> then) {

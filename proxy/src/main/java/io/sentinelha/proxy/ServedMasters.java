@@ -87,14 +87,13 @@ final class ServedMasters {
 
   private void closeDrained() {
     Map.copyOf(draining)
-        .forEach(
-            (service, until) -> {
-              if (service.clients.get() == 0 || resources.nowMillis() >= until) {
-                draining.remove(service);
-                service.close();
-                service.onEachGroup(SessionGroup::close);
-              }
-            });
+        .forEach((service, until) -> {
+          if (service.clients.get() == 0 || resources.nowMillis() >= until) {
+            draining.remove(service);
+            service.close();
+            service.onEachGroup(SessionGroup::close);
+          }
+        });
   }
 
   /** A shared port would take clients from a proxy that can serve them, so it opens only now. */

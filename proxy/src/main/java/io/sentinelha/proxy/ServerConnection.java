@@ -77,13 +77,11 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Ups
         group.resources.connect(
             group.loop, backend.socket(), group.service.tls(backend.isSource()), this);
     channel = attempt.channel();
-    attempt.addListener(
-        done ->
-            group.loop.execute(
-                () -> {
-                  failure = done.cause();
-                  deliver(this::onAttemptEnded);
-                }));
+    attempt.addListener(done ->
+        group.loop.execute(() -> {
+          failure = done.cause();
+          deliver(this::onAttemptEnded);
+        }));
   }
 
   /**
@@ -291,13 +289,12 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Ups
   }
 
   void unblock(long serverClientId) {
-    group.toControl(
-        () ->
-            group.service.unblock(
-                backend,
-                serverClientId,
-                accepted ->
-                    group.loop.execute(() -> deliver(() -> session.onUnblockAnswered(accepted)))));
+    group.toControl(() ->
+        group.service.unblock(
+            backend,
+            serverClientId,
+            accepted ->
+                group.loop.execute(() -> deliver(() -> session.onUnblockAnswered(accepted)))));
   }
 
   void confirmWrites(boolean isBlocking) {

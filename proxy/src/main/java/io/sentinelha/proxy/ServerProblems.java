@@ -58,9 +58,8 @@ final class ServerProblems {
     current.forEach((key, reason) -> reasons.put(key.kind, reason));
     reasons.remove(Kind.COUNTS_ANY_REPLICA);
     List<String> fields = new ArrayList<>();
-    reasons.forEach(
-        (kind, reason) ->
-            fields.addAll(List.of(kind.name().toLowerCase(Locale.ROOT).replace('_', '-'), reason)));
+    reasons.forEach((kind, reason) ->
+        fields.addAll(List.of(kind.name().toLowerCase(Locale.ROOT).replace('_', '-'), reason)));
     return fields;
   }
 }

@@ -323,13 +323,12 @@ final class SessionGroup {
     followWaitReplicas();
     balancer
         .surplus(replicas)
-        .ifPresent(
-            surplus ->
-                clients.stream()
-                    .filter(client -> client.isFreeToLeave(surplus.server()))
-                    .limit(surplus.connections())
-                    .toList()
-                    .forEach(ProxiedClient::leave));
+        .ifPresent(surplus ->
+            clients.stream()
+                .filter(client -> client.isFreeToLeave(surplus.server()))
+                .limit(surplus.connections())
+                .toList()
+                .forEach(ProxiedClient::leave));
     long timeout = resources.config.idleTimeout.value();
     if (timeout > 0) {
       List.copyOf(clients).forEach(client -> client.countIdleSecond(timeout));

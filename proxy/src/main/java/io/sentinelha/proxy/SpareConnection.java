@@ -35,12 +35,11 @@ final class SpareConnection extends ChannelInboundHandlerAdapter {
     SessionGroup group = client.group;
     ChannelFuture attempt = group.resources.connect(group.loop, target, tls, this);
     channel = attempt.channel();
-    attempt.addListener(
-        done -> {
-          if (!done.isSuccess()) {
-            group.loop.execute(() -> owner.onBroken(this, TcpListeners.reason(done.cause())));
-          }
-        });
+    attempt.addListener(done -> {
+      if (!done.isSuccess()) {
+        group.loop.execute(() -> owner.onBroken(this, TcpListeners.reason(done.cause())));
+      }
+    });
   }
 
   Channel channel() {

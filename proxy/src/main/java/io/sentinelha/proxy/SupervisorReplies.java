@@ -40,10 +40,9 @@ final class SupervisorReplies {
         number(reply, "hold-ms"),
         replicas,
         find(reply, "role")
-            .map(
-                role ->
-                    RoleReport.parse(text(role))
-                        .orElseThrow(() -> new IllegalArgumentException("the role is malformed")))
+            .map(role ->
+                RoleReport.parse(text(role))
+                    .orElseThrow(() -> new IllegalArgumentException("the role is malformed")))
             .orElse(RoleReport.NONE),
         find(reply, "marks")
             .flatMap(marks -> StandbyMarks.parse(text(marks)))
@@ -51,10 +50,9 @@ final class SupervisorReplies {
         find(reply, "hold-scope").filter(scope -> text(scope).equals("publishers")).isPresent(),
         find(reply, "prepare")
             .filter(target -> elements(target).size() >= 3)
-            .map(
-                target ->
-                    new SupervisorReport.Target(
-                        Long.parseLong(text(elements(target).get(2))), pair(target))));
+            .map(target ->
+                new SupervisorReport.Target(
+                    Long.parseLong(text(elements(target).get(2))), pair(target))));
   }
 
   /**
@@ -70,17 +68,16 @@ final class SupervisorReplies {
   /** From the reply to SENTINEL PROXY REPORT; empty for a supervisor of an earlier release. */
   static Optional<RuleAnswer> rule(RespValue reply) {
     return find(reply, "confirmation")
-        .map(
-            answer -> {
-              String text = text(field(answer, "rule"));
-              Optional<AliasedRule> rule = AliasedRule.parse(text);
-              return new RuleAnswer(
-                  text(field(answer, "id")),
-                  number(answer, "votes") != 0,
-                  (int) number(answer, "voters"),
-                  rule.isPresent() ? Kind.RULE : text.isEmpty() ? Kind.NO_RULE : Kind.MALFORMED,
-                  rule);
-            });
+        .map(answer -> {
+          String text = text(field(answer, "rule"));
+          Optional<AliasedRule> rule = AliasedRule.parse(text);
+          return new RuleAnswer(
+              text(field(answer, "id")),
+              number(answer, "votes") != 0,
+              (int) number(answer, "voters"),
+              rule.isPresent() ? Kind.RULE : text.isEmpty() ? Kind.NO_RULE : Kind.MALFORMED,
+              rule);
+        });
   }
 
   /** From the reply to SENTINEL PROXY REPORT. */
@@ -124,12 +121,11 @@ final class SupervisorReplies {
 
   private static RespValue field(RespValue value, String name) {
     return find(value, name)
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    value instanceof RespValue.ErrorReply error
-                        ? error.message()
-                        : "the reply has no " + name));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                value instanceof RespValue.ErrorReply error
+                    ? error.message()
+                    : "the reply has no " + name));
   }
 
   private static Optional<RespValue> find(RespValue value, String name) {

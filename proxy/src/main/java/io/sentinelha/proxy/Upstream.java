@@ -113,14 +113,12 @@ final class Upstream {
   /** Whether the next connection will lead to the server that a cursor's tag names. */
   boolean seek(String tag) {
     Map<Backend, Use> uses = replicaPort ? group.route(true).backends() : Map.of();
-    uses.forEach(
-        (backend, use) -> {
-          if ((use == Use.OPEN || use == Use.SPARE)
-              && tag.equals(ScanCursors.tagOf(backend.id()))) {
-            sought = backend;
-            connectAt = 0;
-          }
-        });
+    uses.forEach((backend, use) -> {
+      if ((use == Use.OPEN || use == Use.SPARE) && tag.equals(ScanCursors.tagOf(backend.id()))) {
+        sought = backend;
+        connectAt = 0;
+      }
+    });
     return sought != null;
   }
 

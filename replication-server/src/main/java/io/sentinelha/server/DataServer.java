@@ -81,14 +81,13 @@ public final class DataServer implements AutoCloseable {
       net.shareDirectMemoryWith(engine.memory().pages()::allocatedBytes);
       engine
           .shutdown()
-          .onExit(
-              status -> {
-                if (status == 0) {
-                  // The client of SHUTDOWN takes its disconnection to mean that the port is free.
-                  net.listeners().closePorts();
-                }
-                end.accept(status);
-              });
+          .onExit(status -> {
+            if (status == 0) {
+              // The client of SHUTDOWN takes its disconnection to mean that the port is free.
+              net.listeners().closePorts();
+            }
+            end.accept(status);
+          });
       boolean mustLoad = open(persistence);
       net.listen();
       engine.port(net.port());
@@ -215,14 +214,13 @@ public final class DataServer implements AutoCloseable {
 
   /** Frees the data's direct memory now; after {@link #close} that would wait for a collection. */
   void discardData() {
-    group.execute(
-        () -> {
-          engine.databases().forEach(Database::clear);
-          boolean hasMore = true;
-          while (hasMore) {
-            hasMore = engine.memory().pages().freeOne();
-          }
-        });
+    group.execute(() -> {
+      engine.databases().forEach(Database::clear);
+      boolean hasMore = true;
+      while (hasMore) {
+        hasMore = engine.memory().pages().freeOne();
+      }
+    });
   }
 
   void createBacklog() {
@@ -253,13 +251,12 @@ public final class DataServer implements AutoCloseable {
     if (group.isShuttingDown()) {
       return;
     }
-    group.execute(
-        () -> {
-          CommandError refusal = engine.shutdown().request(options.get());
-          if (refusal != null) {
-            log.warn("Shutdown failed: {}", refusal.text());
-          }
-        });
+    group.execute(() -> {
+      CommandError refusal = engine.shutdown().request(options.get());
+      if (refusal != null) {
+        log.warn("Shutdown failed: {}", refusal.text());
+      }
+    });
   }
 
   @Override

@@ -37,12 +37,10 @@ final class FuzzTest {
       new TestEngine(CommandFamilies.all())
           .engine.commands().all().stream()
               .filter(command -> !command.name().equals("shutdown"))
-              .flatMap(
-                  command ->
-                      command.isContainer()
-                          ? command.subcommands().stream()
-                              .map(sub -> command.name() + " " + sub.name())
-                          : java.util.stream.Stream.of(command.name()))
+              .flatMap(command ->
+                  command.isContainer()
+                      ? command.subcommands().stream().map(sub -> command.name() + " " + sub.name())
+                      : java.util.stream.Stream.of(command.name()))
               // Commands that would lock the test out or legitimately stop the server.
               .filter(name -> !List.of("client pause", "acl setuser", "acl load").contains(name))
               .filter(name -> !List.of("config set", "client kill", "debug").contains(name))

@@ -50,13 +50,12 @@ final class RestartTest {
 
   @Test
   void transactionsAreReplayedRegardlessOfAcls() throws Exception {
-    run(
-        client -> {
-          client.call("MULTI");
-          client.call("SET", "a", "1");
-          client.call("SET", "b", "2");
-          assertThat(client.call("EXEC")).isEqualTo("*2\r\n+OK\r\n+OK\r\n");
-        });
+    run(client -> {
+      client.call("MULTI");
+      client.call("SET", "a", "1");
+      client.call("SET", "b", "2");
+      assertThat(client.call("EXEC")).isEqualTo("*2\r\n+OK\r\n+OK\r\n");
+    });
     run(
         client -> {
           assertThat(client.call("SET", "a", "3")).startsWith("-NOPERM");
@@ -69,13 +68,12 @@ final class RestartTest {
   @Test
   void savedStringsMayExceedTheCurrentLengthLimit() throws Exception {
     String half = "x".repeat(700_000);
-    run(
-        client -> {
-          client.call("APPEND", "a", half);
-          client.call("APPEND", "a", half);
-          client.call("SETRANGE", "b", "1500000", "x");
-          client.call("SETBIT", "c", "16000000", "1");
-        });
+    run(client -> {
+      client.call("APPEND", "a", half);
+      client.call("APPEND", "a", half);
+      client.call("SETRANGE", "b", "1500000", "x");
+      client.call("SETBIT", "c", "16000000", "1");
+    });
     run(
         client -> {
           assertThat(client.call("STRLEN", "a")).isEqualTo(":1400000\r\n");

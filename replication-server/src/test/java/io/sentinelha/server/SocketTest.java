@@ -295,11 +295,10 @@ final class SocketTest {
 
     await()
         .atMost(Duration.ofMinutes(1))
-        .until(
-            () -> {
-              slow.sendRaw("x");
-              return !operator.call("CLIENT", "LIST").contains(id);
-            });
+        .until(() -> {
+          slow.sendRaw("x");
+          return !operator.call("CLIENT", "LIST").contains(id);
+        });
     operator.call("CLIENT", "UNPAUSE");
     slow.sendRaw("\r\n");
 

@@ -49,14 +49,13 @@ public final class ByteText {
     }
     ByteArrayOutputStream bytes = new ByteArrayOutputStream(text.length());
     text.codePoints()
-        .forEach(
-            c -> {
-              if (isByte(c)) {
-                bytes.write(c - BASE);
-              } else {
-                bytes.writeBytes(Character.toString(c).getBytes(StandardCharsets.UTF_8));
-              }
-            });
+        .forEach(c -> {
+          if (isByte(c)) {
+            bytes.write(c - BASE);
+          } else {
+            bytes.writeBytes(Character.toString(c).getBytes(StandardCharsets.UTF_8));
+          }
+        });
     return bytes.toByteArray();
   }
 

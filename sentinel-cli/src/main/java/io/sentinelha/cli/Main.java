@@ -239,16 +239,15 @@ final class Main implements Runnable {
     String name = arguments.isEmpty() ? "" : arguments.get(0);
     return command(name)
         .filter(type -> type != CommandLine.HelpCommand.class)
-        .map(
-            type ->
-                new CommandLine(type)
-                    .setCommandName("sentinel " + name)
-                    .setStopAtPositional(isDaemon(arguments))
-                    .setExpandAtFiles(expandsAtFiles(arguments))
-                    // An ACL rule such as -hset is neither -h with a value nor a mistake.
-                    .setPosixClusteredShortOptionsAllowed(!List.of(SET_USER, CALL).contains(name))
-                    .setUnmatchedOptionsArePositionalParams(
-                        List.of(SERVER, PROXY, SET_USER, CALL).contains(name)));
+        .map(type ->
+            new CommandLine(type)
+                .setCommandName("sentinel " + name)
+                .setStopAtPositional(isDaemon(arguments))
+                .setExpandAtFiles(expandsAtFiles(arguments))
+                // An ACL rule such as -hset is neither -h with a value nor a mistake.
+                .setPosixClusteredShortOptionsAllowed(!List.of(SET_USER, CALL).contains(name))
+                .setUnmatchedOptionsArePositionalParams(
+                    List.of(SERVER, PROXY, SET_USER, CALL).contains(name)));
   }
 
   /** A password may begin with @, so where one can appear, only a leading @FILE counts. */

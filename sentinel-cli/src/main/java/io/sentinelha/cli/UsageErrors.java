@@ -17,12 +17,11 @@ final class UsageErrors {
 
   static void install(CommandLine line) {
     line.setParameterExceptionHandler((error, arguments) -> print(error));
-    line.setExecutionStrategy(
-        parsed -> {
-          parsed.asCommandLineList().forEach(UsageErrors::check);
-          parsed.asCommandLineList().forEach(Durations::warnAboutUnits);
-          return new CommandLine.RunLast().execute(parsed);
-        });
+    line.setExecutionStrategy(parsed -> {
+      parsed.asCommandLineList().forEach(UsageErrors::check);
+      parsed.asCommandLineList().forEach(Durations::warnAboutUnits);
+      return new CommandLine.RunLast().execute(parsed);
+    });
   }
 
   /** picocli validates nothing once it has seen -h, which other commands read as the host. */

@@ -163,11 +163,8 @@ final class ChangePasswordTest {
             "SENTINEL SET cache auth-pass old-default");
       }
       for (Daemon supervisor : group.supervisors) {
-        until(
-            () ->
-                supervisor
-                    .run("SENTINEL MASTER cache")
-                    .contains("num-slaves 2 num-other-sentinels 1"));
+        until(() ->
+            supervisor.run("SENTINEL MASTER cache").contains("num-slaves 2 num-other-sentinels 1"));
         until(() -> supervisor.run("SENTINEL MASTER cache").contains("flags master "));
       }
 

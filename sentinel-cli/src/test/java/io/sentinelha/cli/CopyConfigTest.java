@@ -57,12 +57,11 @@ final class CopyConfigTest {
   void theRemedyChangesOnlyTheSettingsOfTheReplicaThatItNames() throws IOException {
     master.run("CONFIG SET timeout 300", "ACL SETUSER job on nopass");
     other.run("CONFIG SET replica-priority 0");
-    until(
-        () ->
-            group
-                .cli("status")
-                .out()
-                .contains("copy-config m --only settings --to " + former.address()));
+    until(() ->
+        group
+            .cli("status")
+            .out()
+            .contains("copy-config m --only settings --to " + former.address()));
 
     succeeds("copy-config", "--only", "settings", "--to", former.address());
 

@@ -149,16 +149,15 @@ final class GroupCommandsTest {
     int replica = server(login + "replicaof 127.0.0.1 " + master);
     await()
         .atMost(PATIENCE)
-        .until(
-            () -> {
-              try (RespClient client = new RespClient(replica, (int) PATIENCE.toMillis())) {
-                client.send("AUTH", "a b");
-                client.receive((int) PATIENCE.toMillis());
-                client.send("INFO", "replication");
-                return RespClient.text(client.receive((int) PATIENCE.toMillis()))
-                    .contains("link_status:up");
-              }
-            });
+        .until(() -> {
+          try (RespClient client = new RespClient(replica, (int) PATIENCE.toMillis())) {
+            client.send("AUTH", "a b");
+            client.receive((int) PATIENCE.toMillis());
+            client.send("INFO", "replication");
+            return RespClient.text(client.receive((int) PATIENCE.toMillis()))
+                .contains("link_status:up");
+          }
+        });
     int port = supervisor();
     Path file = directory.resolve("settings");
     String monitor = "monitor m 127.0.0.1:" + replica + " 1 --settings " + file + " -p " + port;
@@ -169,12 +168,10 @@ final class GroupCommandsTest {
     await().atMost(PATIENCE).until(() -> field(port, "num-slaves").equals("1"));
     await()
         .atMost(PATIENCE)
-        .until(
-            () -> {
-              var seen = RespClient.toMap(call(port, "SENTINEL", "MASTER", "m"));
-              return seen.getOrDefault("last-ping-reply", "")
-                  .equals(seen.get("last-ok-ping-reply"));
-            });
+        .until(() -> {
+          var seen = RespClient.toMap(call(port, "SENTINEL", "MASTER", "m"));
+          return seen.getOrDefault("last-ping-reply", "").equals(seen.get("last-ok-ping-reply"));
+        });
 
     Files.writeString(file, "auth-pass other\nparallel-syncs 2\n");
     CliResult refused = run(monitor);
@@ -281,15 +278,14 @@ final class GroupCommandsTest {
     for (int port : left) {
       await()
           .atMost(PATIENCE)
-          .until(
-              () ->
-                  run("sentinels m -p " + port)
-                      .out()
-                      .lines()
-                      .filter(line -> line.contains("disconnected"))
-                      .map(line -> line.split(" +")[1])
-                      .toList()
-                      .equals(List.of("" + ports.get(2))));
+          .until(() ->
+              run("sentinels m -p " + port)
+                  .out()
+                  .lines()
+                  .filter(line -> line.contains("disconnected"))
+                  .map(line -> line.split(" +")[1])
+                  .toList()
+                  .equals(List.of("" + ports.get(2))));
     }
 
     succeed("reset --all -p " + ports.get(0));
@@ -336,24 +332,23 @@ final class GroupCommandsTest {
     // Registrations expire, so each attempt renews them.
     await()
         .atMost(PATIENCE)
-        .untilAsserted(
-            () -> {
-              reportProxy(first, "a", "app1:6379", "east", 1);
-              reportProxy(second, "a", "app1:6379", "east", 1);
-              reportProxy(second, "b", "app2:6379", "", 40);
-              assertThat(
-                      run("status -p " + first)
-                          .out()
-                          .lines()
-                          .filter(line -> line.startsWith("  proxy ")))
-                  .map(line -> line.strip().replaceAll(" +", " "))
-                  .containsExactly(
-                      "proxy app1:6379 up, 1 client, zone east",
-                      "proxy app2:6379 up, 40 clients, registered with only 1 of 2 supervisors");
-              assertThat(run("status --json -p " + first).out())
-                  .containsIgnoringWhitespaces(
-                      "\"address\":\"app2:6379\",\"zone\":null,\"clients\":40");
-            });
+        .untilAsserted(() -> {
+          reportProxy(first, "a", "app1:6379", "east", 1);
+          reportProxy(second, "a", "app1:6379", "east", 1);
+          reportProxy(second, "b", "app2:6379", "", 40);
+          assertThat(
+                  run("status -p " + first)
+                      .out()
+                      .lines()
+                      .filter(line -> line.startsWith("  proxy ")))
+              .map(line -> line.strip().replaceAll(" +", " "))
+              .containsExactly(
+                  "proxy app1:6379 up, 1 client, zone east",
+                  "proxy app2:6379 up, 40 clients, registered with only 1 of 2 supervisors");
+          assertThat(run("status --json -p " + first).out())
+              .containsIgnoringWhitespaces(
+                  "\"address\":\"app2:6379\",\"zone\":null,\"clients\":40");
+        });
   }
 
   private static void reportProxy(

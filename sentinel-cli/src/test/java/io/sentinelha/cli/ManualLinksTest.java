@@ -51,12 +51,11 @@ final class ManualLinksTest {
 
     assertThat(Stream.of(rules.split("- alert: ")).skip(1))
         .isNotEmpty()
-        .allSatisfy(
-            alert -> {
-              Matcher link = RUNBOOK_LINK.matcher(alert);
-              assertThat(link.find()).isTrue();
-              assertThat(entries).contains(link.group(1));
-            });
+        .allSatisfy(alert -> {
+          Matcher link = RUNBOOK_LINK.matcher(alert);
+          assertThat(link.find()).isTrue();
+          assertThat(entries).contains(link.group(1));
+        });
   }
 
   @Test
@@ -75,11 +74,10 @@ final class ManualLinksTest {
 
     assertThat(references)
         .isNotEmpty()
-        .allSatisfy(
-            reference ->
-                assertThat(prose(ROOT.resolve("docs").resolve(reference.group(2))))
-                    .as(reference.group())
-                    .contains("# " + reference.group(1) + "\n"));
+        .allSatisfy(reference ->
+            assertThat(prose(ROOT.resolve("docs").resolve(reference.group(2))))
+                .as(reference.group())
+                .contains("# " + reference.group(1) + "\n"));
   }
 
   @Test

@@ -68,12 +68,8 @@ final class MixedGroupBackupTest {
         link.send("PSYNC", "?", "-1");
         await()
             .atMost(Duration.ofMinutes(1))
-            .until(
-                () ->
-                    group
-                        .cli("status")
-                        .out()
-                        .contains("receives a snapshot from " + busy.address()));
+            .until(() ->
+                group.cli("status").out().contains("receives a snapshot from " + busy.address()));
 
         assertThat(group.cli("backup", "" + folder.resolve("backup.rdb")).out())
             .contains("1 key")

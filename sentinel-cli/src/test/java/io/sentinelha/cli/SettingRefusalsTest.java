@@ -32,9 +32,8 @@ final class SettingRefusalsTest {
         // A registration expires, so it may have to be repeated.
         until(() -> change(group, rule).err().contains("the proxy 127.0.0.1:6380 could no longer"));
       }
-      until(
-          () ->
-              change(group, "resetpass >q").err().contains("password of the proxy 127.0.0.1:6380"));
+      until(() ->
+          change(group, "resetpass >q").err().contains("password of the proxy 127.0.0.1:6380"));
       assertThat(change(group, ">q").status()).isZero();
       assertThat(change(group, "-get").status()).isZero();
     }

@@ -160,20 +160,19 @@ public class SupervisedGroup implements AutoCloseable {
 
   /** Waits until every running replica has the writes of the master. */
   void awaitReplication() {
-    until(
-        () -> {
-          Daemon master = master();
-          Map<String, String> wanted = master.info();
-          for (Daemon server : running().stream().filter(s -> !s.equals(master)).toList()) {
-            Map<String, String> info = server.info();
-            if (!"up".equals(info.get("master_link_status"))
-                || !wanted.getOrDefault("master_replid", "").equals(info.get("master_replid"))
-                || offset(info) < offset(wanted)) {
-              return false;
-            }
-          }
-          return master.run("INFO").split("state=online", -1).length == running().size();
-        });
+    until(() -> {
+      Daemon master = master();
+      Map<String, String> wanted = master.info();
+      for (Daemon server : running().stream().filter(s -> !s.equals(master)).toList()) {
+        Map<String, String> info = server.info();
+        if (!"up".equals(info.get("master_link_status"))
+            || !wanted.getOrDefault("master_replid", "").equals(info.get("master_replid"))
+            || offset(info) < offset(wanted)) {
+          return false;
+        }
+      }
+      return master.run("INFO").split("state=online", -1).length == running().size();
+    });
   }
 
   private static long offset(Map<String, String> info) {
@@ -183,28 +182,25 @@ public class SupervisedGroup implements AutoCloseable {
   /** Waits until every supervisor is connected to all servers and peers. */
   public void awaitDiscovery() {
     for (Daemon supervisor : supervisors) {
-      until(
-          () -> {
-            try (RespClient client = supervisor.connect()) {
-              // STATUS makes the supervisor ask for INFO now.
-              client.call("SENTINEL", "STATUS", name);
-              Map<String, String> master =
-                  RespClient.toMap(client.call("SENTINEL", "MASTER", name));
-              return "master".equals(master.get("flags"))
-                  && connected(client, "REPLICAS") == servers.size() - 1
-                  && connected(client, "SENTINELS") == supervisors.size() - 1;
-            }
-          });
+      until(() -> {
+        try (RespClient client = supervisor.connect()) {
+          // STATUS makes the supervisor ask for INFO now.
+          client.call("SENTINEL", "STATUS", name);
+          Map<String, String> master = RespClient.toMap(client.call("SENTINEL", "MASTER", name));
+          return "master".equals(master.get("flags"))
+              && connected(client, "REPLICAS") == servers.size() - 1
+              && connected(client, "SENTINELS") == supervisors.size() - 1;
+        }
+      });
     }
   }
 
   private long connected(RespClient supervisor, String kind) throws IOException {
     return RespClient.elements(supervisor.call("SENTINEL", kind, name)).stream()
         .map(RespClient::toMap)
-        .filter(
-            one ->
-                one.getOrDefault("flags", "").matches("slave|sentinel")
-                    && one.getOrDefault("master-link-status", "ok").equals("ok"))
+        .filter(one ->
+            one.getOrDefault("flags", "").matches("slave|sentinel")
+                && one.getOrDefault("master-link-status", "ok").equals("ok"))
         .count();
   }
 

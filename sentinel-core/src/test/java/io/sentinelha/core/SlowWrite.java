@@ -26,12 +26,11 @@ public final class SlowWrite {
     started.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     CompletableFuture<Boolean> keptInterrupt = new CompletableFuture<>();
     Thread closer =
-        new Thread(
-            () -> {
-              Thread.currentThread().interrupt();
-              close.run();
-              keptInterrupt.complete(Thread.interrupted());
-            });
+        new Thread(() -> {
+          Thread.currentThread().interrupt();
+          close.run();
+          keptInterrupt.complete(Thread.interrupted());
+        });
     closer.start();
     try {
       // A wait with a timeout has the state TIMED_WAITING.

@@ -95,11 +95,10 @@ final class ConfirmedLoad implements AutoCloseable {
                 new ChannelInitializer<>() {
                   @Override
                   protected void initChannel(Channel created) {
-                    tls.ifPresent(
-                        context ->
-                            created
-                                .pipeline()
-                                .addLast(context.newHandler(created.alloc(), "127.0.0.1", port)));
+                    tls.ifPresent(context ->
+                        created
+                            .pipeline()
+                            .addLast(context.newHandler(created.alloc(), "127.0.0.1", port)));
                     created.pipeline().addLast(client);
                   }
                 })

@@ -33,10 +33,8 @@ public record Series<R>(List<R> rounds) {
   public double medianRatioTo(Series<R> other, ToDoubleFunction<R> figure) {
     return SummaryStatistics.of(
             IntStream.range(0, size())
-                .mapToObj(
-                    i ->
-                        figure.applyAsDouble(rounds.get(i))
-                            / figure.applyAsDouble(other.rounds.get(i)))
+                .mapToObj(i ->
+                    figure.applyAsDouble(rounds.get(i)) / figure.applyAsDouble(other.rounds.get(i)))
                 .toList())
         .median();
   }

@@ -45,9 +45,8 @@ final class ElectionInvariants {
     assertThat(replay).contains("\nthe replay matches the recording");
     VOTE.matcher(replay)
         .results()
-        .forEach(
-            vote ->
-                note("vote of " + supervisor.name + " in epoch " + vote.group(2), vote.group(1)));
+        .forEach(vote ->
+            note("vote of " + supervisor.name + " in epoch " + vote.group(2), vote.group(1)));
   }
 
   long count(String kind) {

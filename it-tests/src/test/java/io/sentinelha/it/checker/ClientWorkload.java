@@ -75,13 +75,12 @@ final class ClientWorkload implements AutoCloseable {
   private void startClient(
       Supplier<Optional<GroupProcess>> target, boolean pinned, ClientStep step) {
     clients.add(
-        threads.submit(
-            () -> {
-              while (!stopped) {
-                target.get().ifPresent(server -> runConnection(server, pinned, step));
-                pace(retryInterval);
-              }
-            }));
+        threads.submit(() -> {
+          while (!stopped) {
+            target.get().ifPresent(server -> runConnection(server, pinned, step));
+            pace(retryInterval);
+          }
+        }));
   }
 
   private void runConnection(GroupProcess server, boolean pinned, ClientStep step) {

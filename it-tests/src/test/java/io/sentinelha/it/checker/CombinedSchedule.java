@@ -86,12 +86,11 @@ final class CombinedSchedule {
     } finally {
       checkPromotions();
       libraries.forEach(library -> run.report(library.summary()));
-      samples.forEach(
-          (process, taken) -> {
-            ResourceTrend trend = new ResourceTrend(process.name(), taken);
-            run.report(trend.summary());
-            trend.violations().forEach(run::fail);
-          });
+      samples.forEach((process, taken) -> {
+        ResourceTrend trend = new ResourceTrend(process.name(), taken);
+        run.report(trend.summary());
+        trend.violations().forEach(run::fail);
+      });
     }
   }
 

@@ -33,10 +33,9 @@ final class HealthyPeriods {
   Optional<String> violation(long time, String server, String source) {
     return masterAt(time)
         .filter(master -> !master.equals(server))
-        .map(
-            master ->
-                "failover of a healthy master: from %s to %s at %s, according to %s"
-                    .formatted(master, server, seconds(time), source));
+        .map(master ->
+            "failover of a healthy master: from %s to %s at %s, according to %s"
+                .formatted(master, server, seconds(time), source));
   }
 
   private Optional<String> masterAt(long time) {

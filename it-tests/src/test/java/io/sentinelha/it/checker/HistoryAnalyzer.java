@@ -153,11 +153,10 @@ final class HistoryAnalyzer {
       visibleSince.entrySet().stream()
           .filter(entry -> entry.getValue() < read.start() && !returned.contains(entry.getKey()))
           .findFirst()
-          .ifPresent(
-              entry ->
-                  report(
-                      Anomaly.Type.STALE,
-                      read.describe() + "; misses " + describeValue(entry.getKey())));
+          .ifPresent(entry ->
+              report(
+                  Anomaly.Type.STALE,
+                  read.describe() + "; misses " + describeValue(entry.getKey())));
     }
   }
 

@@ -70,13 +70,12 @@ final class OperationLog {
    */
   synchronized void exempt(String master, long since, Set<Long> surviving) {
     long until = now();
-    exemptions.add(
-        append ->
-            append.isAcknowledged()
-                && append.server().equals(master)
-                && append.start() >= since
-                && append.start() <= until
-                && !surviving.contains(append.value()));
+    exemptions.add(append ->
+        append.isAcknowledged()
+            && append.server().equals(master)
+            && append.start() >= since
+            && append.start() <= until
+            && !surviving.contains(append.value()));
   }
 
   synchronized int acknowledged() {

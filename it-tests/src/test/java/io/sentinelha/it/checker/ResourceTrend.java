@@ -48,10 +48,9 @@ record ResourceTrend(String process, List<ResourceSample> samples) {
     }
     return Arrays.stream(Resource.values())
         .filter(resource -> median(resource, 4) - median(resource, 2) > resource.allowance)
-        .map(
-            resource ->
-                "growth: %s went from %s; at most %d more are allowed"
-                    .formatted(process, change(resource), resource.allowance))
+        .map(resource ->
+            "growth: %s went from %s; at most %d more are allowed"
+                .formatted(process, change(resource), resource.allowance))
         .toList();
   }
 

@@ -37,11 +37,10 @@ record JavaClient(
 
   @Override
   public void write(String key, String value) throws IOException {
-    call(
-        () -> {
-          set.accept(key, value);
-          return value;
-        });
+    call(() -> {
+      set.accept(key, value);
+      return value;
+    });
   }
 
   @Override

@@ -101,10 +101,8 @@ final class LabelService implements AutoCloseable {
     IntStream.range(0, pods.size())
         .filter(pod -> podList.at("/items/" + pod + "/metadata/labels").hasNonNull(LABEL))
         .findFirst()
-        .ifPresent(
-            pod ->
-                propagation.schedule(
-                    () -> target = pod, PROPAGATION_MILLIS, TimeUnit.MILLISECONDS));
+        .ifPresent(pod ->
+            propagation.schedule(() -> target = pod, PROPAGATION_MILLIS, TimeUnit.MILLISECONDS));
     return true;
   }
 

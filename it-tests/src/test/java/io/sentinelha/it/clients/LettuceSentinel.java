@@ -27,12 +27,11 @@ final class LettuceSentinel {
     RedisClient client = RedisClient.create();
     setup
         .encryption()
-        .ifPresent(
-            e ->
-                client.setOptions(
-                    ClientOptions.builder()
-                        .sslOptions(SslOptions.builder().trustManager(e.trust()).build())
-                        .build()));
+        .ifPresent(e ->
+            client.setOptions(
+                ClientOptions.builder()
+                    .sslOptions(SslOptions.builder().trustManager(e.trust()).build())
+                    .build()));
     var connection =
         setup.readFrom() == ReadFrom.PRIMARY
             ? client.connect(uri(setup))
@@ -68,12 +67,11 @@ final class LettuceSentinel {
 
   private static void logIn(RedisURI.Builder to, ClientSetup setup, Optional<String> password) {
     setup.encryption().ifPresent(e -> to.withSsl(true).withVerifyPeer(SslVerifyMode.CA));
-    password.ifPresent(
-        word ->
-            setup
-                .encryption()
-                .ifPresentOrElse(
-                    e -> to.withAuthentication(e.user(), word),
-                    () -> to.withPassword(word.toCharArray())));
+    password.ifPresent(word ->
+        setup
+            .encryption()
+            .ifPresentOrElse(
+                e -> to.withAuthentication(e.user(), word),
+                () -> to.withPassword(word.toCharArray())));
   }
 }

@@ -108,13 +108,12 @@ final class LibraryLedgersTest {
     for (LedgerWriter writer : writers) {
       writer
           .audit(group.primary().port)
-          .forEach(
-              (fault, tally) -> {
-                report.add(writer.name + ", " + fault + ": " + tally);
-                if (!tally.lost().isEmpty() && (lossless || fault.equals("switchover"))) {
-                  losses.add(writer.name + ", " + fault + ": " + tally.lost());
-                }
-              });
+          .forEach((fault, tally) -> {
+            report.add(writer.name + ", " + fault + ": " + tally);
+            if (!tally.lost().isEmpty() && (lossless || fault.equals("switchover"))) {
+              losses.add(writer.name + ", " + fault + ": " + tally.lost());
+            }
+          });
     }
     Files.write(Path.of("target", "libraries-" + level + ".txt"), report);
     assertThat(losses).as("calls that have returned normally, and are lost").isEmpty();
@@ -185,10 +184,8 @@ final class LibraryLedgersTest {
 
   private void awaitWrites() {
     nextCalls()
-        .forEach(
-            (writer, id) ->
-                Await.until(
-                    writer.name + " writes", WAIT_MILLIS, () -> writer.hasWrittenSince(id)));
+        .forEach((writer, id) ->
+            Await.until(writer.name + " writes", WAIT_MILLIS, () -> writer.hasWrittenSince(id)));
   }
 
   private static void switchOver(ProcessGroup group) throws IOException {
@@ -214,12 +211,11 @@ final class LibraryLedgersTest {
         WAIT_MILLIS,
         () -> "0".equals(Query.info(group.primary().port).get("min_slaves_good_slaves")));
     nextCalls()
-        .forEach(
-            (writer, id) ->
-                Await.until(
-                    writer.name + " is refused",
-                    WAIT_MILLIS,
-                    () -> writer.hasEnded(id) || writer.hasBeenCallingFor(RETRYING_MILLIS)));
+        .forEach((writer, id) ->
+            Await.until(
+                writer.name + " is refused",
+                WAIT_MILLIS,
+                () -> writer.hasEnded(id) || writer.hasBeenCallingFor(RETRYING_MILLIS)));
     for (ServerProcess replica : replicas) {
       replica.resume();
     }
@@ -232,12 +228,11 @@ final class LibraryLedgersTest {
   private void crash(ProcessGroup group) throws IOException, InterruptedException {
     List<ServerProcess> replicas = pauseReplicas(group);
     nextCalls()
-        .forEach(
-            (writer, id) ->
-                Await.until(
-                    writer.name + " calls",
-                    WAIT_MILLIS,
-                    () -> writer.hasEnded(id) || writer.hasBeenCallingFor(100)));
+        .forEach((writer, id) ->
+            Await.until(
+                writer.name + " calls",
+                WAIT_MILLIS,
+                () -> writer.hasEnded(id) || writer.hasBeenCallingFor(100)));
     group.primary().kill();
     for (ServerProcess replica : replicas) {
       replica.resume();

@@ -23,13 +23,12 @@ final class RedissonSentinel {
     setup.supervisors().forEach(port -> servers.addSentinelAddress(start + port));
     setup
         .encryption()
-        .ifPresent(
-            e -> {
-              config.setSslTrustManagerFactory(e.trust());
-              config.setSslVerificationMode(SslVerificationMode.CA_ONLY);
-              config.setUsername(e.user());
-              servers.setSentinelUsername(e.user());
-            });
+        .ifPresent(e -> {
+          config.setSslTrustManagerFactory(e.trust());
+          config.setSslVerificationMode(SslVerificationMode.CA_ONLY);
+          config.setUsername(e.user());
+          servers.setSentinelUsername(e.user());
+        });
     servers.setReadMode(setup.readFrom() == ReadFrom.PRIMARY ? ReadMode.MASTER : ReadMode.SLAVE);
     Optional<GroupSettings.Secrets> secrets = setup.secrets();
     secrets.ifPresent(s -> servers.setSentinelPassword(s.supervisor()));

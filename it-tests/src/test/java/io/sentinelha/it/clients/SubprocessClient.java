@@ -69,11 +69,10 @@ final class SubprocessClient implements SentinelClient {
     document.put("host", setup.host());
     setup
         .encryption()
-        .ifPresent(
-            e -> {
-              document.put("user", e.user());
-              document.put("authority", e.authority().toAbsolutePath().toString());
-            });
+        .ifPresent(e -> {
+          document.put("user", e.user());
+          document.put("authority", e.authority().toAbsolutePath().toString());
+        });
     return document;
   }
 

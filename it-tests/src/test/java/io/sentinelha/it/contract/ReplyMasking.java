@@ -91,10 +91,9 @@ final class ReplyMasking {
   private static String namesOnly(String text) {
     return CACHED
         .matcher(text)
-        .replaceAll(
-            cached ->
-                Matcher.quoteReplacement(
-                    "*2|:<age>|$<length>|" + cached.group(1).replaceAll(":[^|]*\\|", "|")));
+        .replaceAll(cached ->
+            Matcher.quoteReplacement(
+                "*2|:<age>|$<length>|" + cached.group(1).replaceAll(":[^|]*\\|", "|")));
   }
 
   /** In INFO, masters are numbered in the order of a randomly seeded hash table. */

@@ -86,9 +86,8 @@ final class ExplainedFailoverTest {
   private static boolean hasRecordedItsFailover(ServerProcess supervisor) throws IOException {
     return history(supervisor).stream()
         .limit(1)
-        .anyMatch(
-            last ->
-                "switched".equals(last.get("outcome")) && "leader".equals(last.get("standing")));
+        .anyMatch(last ->
+            "switched".equals(last.get("outcome")) && "leader".equals(last.get("standing")));
   }
 
   private static List<Map<String, String>> history(ServerProcess supervisor) throws IOException {

@@ -58,14 +58,13 @@ final class FloodTest {
   void aLongPipelineIsAnsweredInFull(TestReporter reporter) throws Exception {
     try (RawClient wire = daemon.wire()) {
       CompletableFuture<Void> sending =
-          CompletableFuture.runAsync(
-              () -> {
-                try {
-                  wire.sendRaw("PING\r\n".repeat(PINGS)).sendRaw("PING end\r\n");
-                } catch (IOException e) {
-                  throw new UncheckedIOException(e);
-                }
-              });
+          CompletableFuture.runAsync(() -> {
+            try {
+              wire.sendRaw("PING\r\n".repeat(PINGS)).sendRaw("PING end\r\n");
+            } catch (IOException e) {
+              throw new UncheckedIOException(e);
+            }
+          });
       String answers = wire.takeUntil("$3\r\nend\r\n");
       sending.join();
       assertThat(answers).isEqualTo("+PONG\r\n".repeat(PINGS) + "$3\r\nend\r\n");

@@ -122,11 +122,10 @@ final class BreakableGroup implements AutoCloseable {
   void configure(ServerProcess node, String directive, Object value) throws IOException {
     String before = RespClient.toMap(send(node, "CONFIG GET " + directive)).get(directive);
     send(node, "CONFIG SET " + directive + " " + value);
-    onRepair(
-        () -> {
-          send(node, "CONFIG SET " + directive + " " + before);
-          send(node, "CONFIG REWRITE"); // A failover may have saved the fault.
-        });
+    onRepair(() -> {
+      send(node, "CONFIG SET " + directive + " " + before);
+      send(node, "CONFIG REWRITE"); // A failover may have saved the fault.
+    });
   }
 
   /** Changes a setting of the master on all supervisors. */

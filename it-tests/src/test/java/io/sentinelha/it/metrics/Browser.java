@@ -82,10 +82,9 @@ final class Browser implements AutoCloseable {
   void awaitText(String selector, String... parts) {
     await()
         .atMost(MAX_WAIT)
-        .untilAsserted(
-            () ->
-                assertThat(evaluate("document.querySelector('" + selector + "')?.innerText"))
-                    .contains(parts));
+        .untilAsserted(() ->
+            assertThat(evaluate("document.querySelector('" + selector + "')?.innerText"))
+                .contains(parts));
   }
 
   void awaitTrue(String expression) {
@@ -112,9 +111,8 @@ final class Browser implements AutoCloseable {
   void type(String keys) throws IOException, InterruptedException {
     List<Map<String, String>> strokes =
         Stream.of(keys.split(""))
-            .flatMap(
-                key ->
-                    Stream.of("keyDown", "keyUp").map(type -> Map.of("type", type, "value", key)))
+            .flatMap(key ->
+                Stream.of("keyDown", "keyUp").map(type -> Map.of("type", type, "value", key)))
             .toList();
     post(
         "/actions",

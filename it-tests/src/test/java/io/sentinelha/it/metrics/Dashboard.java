@@ -37,14 +37,13 @@ record Dashboard(JsonNode json) {
             panel -> all.put(panel.path("title").asText(), panel.at("/targets/0/expr").asText()));
     json.at("/annotations/list")
         .forEach(mark -> all.put(mark.path("name").asText(), mark.path("expr").asText()));
-    all.replaceAll(
-        (title, query) ->
-            query
-                .replace("$job", "sentinel.*")
-                .replace("$proxy_job", "redis-proxy")
-                .replace("$master", groups)
-                .replace("$__range", "6h")
-                .replaceAll("\\$__(rate_)?interval", "5m"));
+    all.replaceAll((title, query) ->
+        query
+            .replace("$job", "sentinel.*")
+            .replace("$proxy_job", "redis-proxy")
+            .replace("$master", groups)
+            .replace("$__range", "6h")
+            .replaceAll("\\$__(rate_)?interval", "5m"));
     return all;
   }
 

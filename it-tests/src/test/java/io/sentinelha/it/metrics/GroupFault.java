@@ -172,12 +172,10 @@ enum GroupFault {
     void inject(BreakableGroup group) throws Exception {
       breakDisk(group, group.supervisor(1));
       breakDisk(group, group.supervisor(2));
-      eventually(
-          () ->
-              assertThat(
-                      RespClient.text(
-                          group.attempt(group.supervisor(0), "SENTINEL CKQUORUM " + NAME)))
-                  .contains("NOQUORUM 1 usable"));
+      eventually(() ->
+          assertThat(
+                  RespClient.text(group.attempt(group.supervisor(0), "SENTINEL CKQUORUM " + NAME)))
+              .contains("NOQUORUM 1 usable"));
     }
   },
   DIFFERENT_MASTERS_CONFIGURED(
@@ -260,17 +258,14 @@ enum GroupFault {
     void inject(BreakableGroup group) throws Exception {
       int port = Ports.free(1).get(0);
       group.detectQuickly();
-      group.onRepair(
-          () -> {
-            group.send(group.replica(0), "CLIENT KILL TYPE master");
-            eventually(
-                () -> {
-                  group.attempt(
-                      group.supervisor(0),
-                      "SENTINEL REMOVE-REPLICA " + NAME + " 127.0.0.1:" + port);
-                  assertThat(group.console.status().findings()).isEmpty();
-                });
-          });
+      group.onRepair(() -> {
+        group.send(group.replica(0), "CLIENT KILL TYPE master");
+        eventually(() -> {
+          group.attempt(
+              group.supervisor(0), "SENTINEL REMOVE-REPLICA " + NAME + " 127.0.0.1:" + port);
+          assertThat(group.console.status().findings()).isEmpty();
+        });
+      });
       group.configure(group.replica(0), "replica-announce-port", port);
       group.send(group.replica(0), "CLIENT KILL TYPE master");
     }
@@ -307,12 +302,10 @@ enum GroupFault {
     }
 
     private void awaitUsable(BreakableGroup group, int supervisors) {
-      eventually(
-          () ->
-              assertThat(
-                      RespClient.text(
-                          group.attempt(group.supervisor(0), "SENTINEL CKQUORUM " + NAME)))
-                  .contains(supervisors + " usable"));
+      eventually(() ->
+          assertThat(
+                  RespClient.text(group.attempt(group.supervisor(0), "SENTINEL CKQUORUM " + NAME)))
+              .contains(supervisors + " usable"));
     }
 
     private long infoField(BreakableGroup group, ServerProcess process, String name)
@@ -333,11 +326,10 @@ enum GroupFault {
     void inject(BreakableGroup group) throws Exception {
       ServerProcess former = group.master();
       // Once it is removed, the supervisors no longer reconfigure it.
-      group.onRepair(
-          () -> {
-            group.send(former, "REPLICAOF 127.0.0.1 " + group.processes.master().port);
-            group.send(former, "CONFIG REWRITE");
-          });
+      group.onRepair(() -> {
+        group.send(former, "REPLICAOF 127.0.0.1 " + group.processes.master().port);
+        group.send(former, "CONFIG REWRITE");
+      });
       group.kill(former);
     }
   },

@@ -106,19 +106,17 @@ final class LastingScrape {
     ObjectNode test = file.putArray("tests").addObject().put("interval", STEP_MINUTES + "m");
     ArrayNode used = test.putArray("input_series");
     String expressions = Files.readString(RULES) + queries.values();
-    input.forEach(
-        (series, values) -> {
-          if (expressions.contains(series.split("\\{", 2)[0])) {
-            used.addObject().put("series", series).put("values", values);
-          }
-        });
+    input.forEach((series, values) -> {
+      if (expressions.contains(series.split("\\{", 2)[0])) {
+        used.addObject().put("series", series).put("values", values);
+      }
+    });
     ArrayNode tests = test.putArray("promql_expr_test");
-    queries.forEach(
-        (name, query) ->
-            tests
-                .addObject()
-                .put("expr", "label_replace(%s, 'query', '%s', '', '')".formatted(query, name))
-                .put("eval_time", MINUTES + "m"));
+    queries.forEach((name, query) ->
+        tests
+            .addObject()
+            .put("expr", "label_replace(%s, 'query', '%s', '', '')".formatted(query, name))
+            .put("eval_time", MINUTES + "m"));
     return file;
   }
 

@@ -72,16 +72,15 @@ record OperatorConsole(int port, List<Integer> metricsPorts, Path directory) {
   /** Waits until the first finding is this one, and returns it. */
   JsonNode awaitCause(String severity, String code, String text) {
     AtomicReference<JsonNode> cause = new AtomicReference<>();
-    eventually(
-        () -> {
-          Status status = status();
-          JsonNode first = status.findings().path(0);
-          assertThat(first.path("code").asText()).as("%s", status).isEqualTo(code);
-          assertThat(first.path("text").asText()).contains(text).doesNotStartWith("as seen by");
-          assertThat(first.path("severity").asText()).isEqualTo(severity);
-          assertThat(status.exit()).isEqualTo(severity.equals(CRITICAL) ? 5 : 6);
-          cause.set(first);
-        });
+    eventually(() -> {
+      Status status = status();
+      JsonNode first = status.findings().path(0);
+      assertThat(first.path("code").asText()).as("%s", status).isEqualTo(code);
+      assertThat(first.path("text").asText()).contains(text).doesNotStartWith("as seen by");
+      assertThat(first.path("severity").asText()).isEqualTo(severity);
+      assertThat(status.exit()).isEqualTo(severity.equals(CRITICAL) ? 5 : 6);
+      cause.set(first);
+    });
     return Objects.requireNonNull(cause.get());
   }
 
@@ -91,16 +90,14 @@ record OperatorConsole(int port, List<Integer> metricsPorts, Path directory) {
 
   /** Waits until this alert fires and no more severe one, and the dashboard has that severity. */
   void awaitAlert(String severity, String name, ThrowingConsumer<OnCallView> more) {
-    eventually(
-        () -> {
-          OnCallView view = view();
-          assertThat(view.alerts()).containsEntry(name, severity);
-          assertThat(view.alerts().values()).as("%s", view).isSubsetOf(severity, WARNING);
-          assertThat(view.tiles())
-              .containsEntry(
-                  STATUS, severity.equals(CRITICAL) ? "red: Critical" : "orange: Degraded");
-          more.acceptThrows(view);
-        });
+    eventually(() -> {
+      OnCallView view = view();
+      assertThat(view.alerts()).containsEntry(name, severity);
+      assertThat(view.alerts().values()).as("%s", view).isSubsetOf(severity, WARNING);
+      assertThat(view.tiles())
+          .containsEntry(STATUS, severity.equals(CRITICAL) ? "red: Critical" : "orange: Degraded");
+      more.acceptThrows(view);
+    });
   }
 
   private OnCallView view() throws IOException, InterruptedException {
@@ -108,19 +105,18 @@ record OperatorConsole(int port, List<Integer> metricsPorts, Path directory) {
   }
 
   void awaitAllClear() {
-    eventually(
-        () -> {
-          Status status = status();
-          assertThat(status.findings()).isEmpty();
-          assertThat(status.exit()).isZero();
-          OnCallView view = view();
-          assertThat(view.alerts()).isEmpty();
-          assertThat(view.findings()).isEmpty();
-          String colour = status.supervisors().at("/0/status/masters").isEmpty() ? "gray" : "green";
-          assertThat(view.tiles())
-              .extractingByKeys(STATUS, WRITES, FAILOVER)
-              .allMatch(tile -> tile.startsWith(colour));
-        });
+    eventually(() -> {
+      Status status = status();
+      assertThat(status.findings()).isEmpty();
+      assertThat(status.exit()).isZero();
+      OnCallView view = view();
+      assertThat(view.alerts()).isEmpty();
+      assertThat(view.findings()).isEmpty();
+      String colour = status.supervisors().at("/0/status/masters").isEmpty() ? "gray" : "green";
+      assertThat(view.tiles())
+          .extractingByKeys(STATUS, WRITES, FAILOVER)
+          .allMatch(tile -> tile.startsWith(colour));
+    });
   }
 
   /** Pastes a finding's command into a shell, and waits until the finding is gone. */
@@ -129,12 +125,11 @@ record OperatorConsole(int port, List<Integer> metricsPorts, Path directory) {
     assertThat(finding.path("remedy").asText()).endsWith(command);
 
     String output = paste(command);
-    eventually(
-        () -> {
-          JsonNode findings = status().findings();
-          boolean persists = findings.findValues("code").contains(finding.path("code"));
-          assertThat(persists).as("%s%nafter %s%n%s", findings, command, output).isFalse();
-        });
+    eventually(() -> {
+      JsonNode findings = status().findings();
+      boolean persists = findings.findValues("code").contains(finding.path("code"));
+      assertThat(persists).as("%s%nafter %s%n%s", findings, command, output).isFalse();
+    });
   }
 
   /**

@@ -33,11 +33,10 @@ class MixedFailoverTest {
   /** The leader is forced. In CI it is the one that depends on votes of the other kind. */
   static Stream<Arguments> groupsAndLeaders() {
     return groups()
-        .flatMap(
-            group ->
-                Stream.of(SupervisorKind.values())
-                    .filter(leader -> Soak.isOn() || Collections.frequency(group, leader) == 1)
-                    .map(leader -> Arguments.of(group, leader)));
+        .flatMap(group ->
+            Stream.of(SupervisorKind.values())
+                .filter(leader -> Soak.isOn() || Collections.frequency(group, leader) == 1)
+                .map(leader -> Arguments.of(group, leader)));
   }
 
   private static void assertEachListsTheOthersAndHasAQuorum(MixedGroup group) throws IOException {

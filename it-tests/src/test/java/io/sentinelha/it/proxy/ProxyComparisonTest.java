@@ -67,19 +67,18 @@ final class ProxyComparisonTest {
   private static List<String> compare(
       int seed, Map<String, List<String>> direct, Map<String, List<String>> proxied) {
     List<String> differences = new ArrayList<>();
-    direct.forEach(
-        (episode, expected) -> {
-          List<String> actual = proxied.getOrDefault(episode, List.of());
-          if (!expected.equals(actual)) {
-            int at = 0;
-            while (lineAt(expected, at).equals(lineAt(actual, at))) {
-              at++;
-            }
-            differences.add(
-                "%nseed %d, %s%n  direct   %s%n  proxied  %s"
-                    .formatted(seed, episode, lineAt(expected, at), lineAt(actual, at)));
-          }
-        });
+    direct.forEach((episode, expected) -> {
+      List<String> actual = proxied.getOrDefault(episode, List.of());
+      if (!expected.equals(actual)) {
+        int at = 0;
+        while (lineAt(expected, at).equals(lineAt(actual, at))) {
+          at++;
+        }
+        differences.add(
+            "%nseed %d, %s%n  direct   %s%n  proxied  %s"
+                .formatted(seed, episode, lineAt(expected, at), lineAt(actual, at)));
+      }
+    });
     return differences;
   }
 

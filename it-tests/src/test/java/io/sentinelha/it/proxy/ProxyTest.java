@@ -217,12 +217,11 @@ final class ProxyTest {
       // An established socket on the proxy's port, with the keepalive timer in 1/100 s.
       Pattern timer =
           Pattern.compile(":%04X \\S+ 01 \\S+ 02:(\\p{XDigit}+)".formatted(proxy.port()));
-      until(
-          () ->
-              timer
-                  .matcher(Files.readString(Path.of("/proc/net/tcp")))
-                  .results()
-                  .anyMatch(socket -> Long.parseLong(socket.group(1), 16) <= 30_000));
+      until(() ->
+          timer
+              .matcher(Files.readString(Path.of("/proc/net/tcp")))
+              .results()
+              .anyMatch(socket -> Long.parseLong(socket.group(1), 16) <= 30_000));
     }
   }
 
@@ -340,13 +339,12 @@ final class ProxyTest {
           .startsWith("master=mymaster addr=127.0.0.1:" + socket.getLocalPort() + " ")
           .endsWith(" id=" + id + "\n");
       Pattern counted = Pattern.compile("sentinel_proxy_latency_seconds_bucket\\S+ [1-9]");
-      until(
-          () -> {
-            for (int i = 0; i < 50; i++) {
-              call(client, "PING");
-            }
-            return counted.matcher(get(http, "metrics", "none").body()).find();
-          });
+      until(() -> {
+        for (int i = 0; i < 50; i++) {
+          call(client, "PING");
+        }
+        return counted.matcher(get(http, "metrics", "none").body()).find();
+      });
     }
   }
 

@@ -55,26 +55,23 @@ final class ProxyWorkload implements AutoCloseable {
 
     RespClient pusher = connect(onePort);
     RespClient popper = connect(otherPort);
-    repeat(
-        n -> {
-          popper.send("BLPOP", prefix + "queue", "0");
-          call(pusher, "RPUSH", prefix + "queue", Long.toString(n));
-          expect(elements(receive(popper)).get(1), n);
-        });
+    repeat(n -> {
+      popper.send("BLPOP", prefix + "queue", "0");
+      call(pusher, "RPUSH", prefix + "queue", Long.toString(n));
+      expect(elements(receive(popper)).get(1), n);
+    });
 
     RespClient adder = connect(otherPort);
     RespClient reader = connect(onePort);
-    repeat(
-        n -> {
-          reader.send("XREAD", "BLOCK", "0", "STREAMS", prefix + "stream", (n - 1) + "-1");
-          assertThat(
-                  text(call(adder, "XADD", prefix + "stream", "MAXLEN", "10", n + "-1", "f", "v")))
-              .isEqualTo(n + "-1");
-          RespValue entries = elements(elements(receive(reader)).get(0)).get(1);
-          assertThat(elements(entries))
-              .extracting(e -> text(elements(e).get(0)))
-              .containsExactly(n + "-1");
-        });
+    repeat(n -> {
+      reader.send("XREAD", "BLOCK", "0", "STREAMS", prefix + "stream", (n - 1) + "-1");
+      assertThat(text(call(adder, "XADD", prefix + "stream", "MAXLEN", "10", n + "-1", "f", "v")))
+          .isEqualTo(n + "-1");
+      RespValue entries = elements(elements(receive(reader)).get(0)).get(1);
+      assertThat(elements(entries))
+          .extracting(e -> text(elements(e).get(0)))
+          .containsExactly(n + "-1");
+    });
 
     RespClient publisher = connect(onePort);
     List<RespClient> subscribers = new ArrayList<>();
@@ -82,13 +79,12 @@ final class ProxyWorkload implements AutoCloseable {
       subscribers.add(connect(i == 0 ? onePort : otherPort));
       call(subscribers.get(i), "SUBSCRIBE", prefix + "news");
     }
-    repeat(
-        n -> {
-          call(publisher, "PUBLISH", prefix + "news", Long.toString(n));
-          for (RespClient subscriber : subscribers) {
-            expect(elements(receive(subscriber)).get(2), n);
-          }
-        });
+    repeat(n -> {
+      call(publisher, "PUBLISH", prefix + "news", Long.toString(n));
+      for (RespClient subscriber : subscribers) {
+        expect(elements(receive(subscriber)).get(2), n);
+      }
+    });
   }
 
   private void pipeline(RespClient client, long round) throws IOException {

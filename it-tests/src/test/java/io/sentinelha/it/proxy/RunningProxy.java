@@ -39,21 +39,18 @@ record RunningProxy(ProxyServer server, int port) implements AutoCloseable {
     arguments.addAll(List.of("--sentinels", group.sentinelAddresses().get(1)));
     group
         .secrets()
-        .ifPresent(
-            s ->
-                arguments.addAll(
-                    List.of("--sentinel-pass", s.supervisor(), "--masterauth", s.server())));
+        .ifPresent(s ->
+            arguments.addAll(
+                List.of("--sentinel-pass", s.supervisor(), "--masterauth", s.server())));
     return arguments;
   }
 
   static void awaitRegistered(LocalGroup<?> group, int proxies) throws IOException {
     for (Node supervisor : group.supervisors()) {
       try (RespClient client = group.connect(supervisor)) {
-        until(
-            () ->
-                RespClient.elements(call(client, "SENTINEL", "PROXY", "LIST", LocalGroup.NAME))
-                        .size()
-                    == proxies);
+        until(() ->
+            RespClient.elements(call(client, "SENTINEL", "PROXY", "LIST", LocalGroup.NAME)).size()
+                == proxies);
       }
     }
   }

@@ -61,26 +61,24 @@ final class ChartObjectsTest {
                 hasData ? "lossless" : "guarded"));
 
     assertThat(manifest.objects())
-        .allSatisfy(
-            object -> {
-              assertThat(object.at("/metadata/namespace").asText()).isEqualTo("shop");
-              assertThat(object.at("/metadata/labels/team").asText()).isEqualTo("shop");
-              assertThat(Manifest.strings(object.at("/metadata/annotations")))
-                  .containsEntry("owner", "ann")
-                  .doesNotContainKey("helm.sh/hook");
-            });
+        .allSatisfy(object -> {
+          assertThat(object.at("/metadata/namespace").asText()).isEqualTo("shop");
+          assertThat(object.at("/metadata/labels/team").asText()).isEqualTo("shop");
+          assertThat(Manifest.strings(object.at("/metadata/annotations")))
+              .containsEntry("owner", "ann")
+              .doesNotContainKey("helm.sh/hook");
+        });
     assertThat(manifest.pods())
         .isNotEmpty()
-        .allSatisfy(
-            pod -> {
-              assertThat(Manifest.strings(pod.at("/metadata/labels")))
-                  .containsEntry("team", "shop")
-                  .doesNotContainValue("wrong");
-              assertThat(pod.at("/spec/serviceAccountName").asText()).isEqualTo("account");
-              assertThat(pod.at("/spec/containers"))
-                  .allMatch(container -> container.at("/resources/limits/cpu").asInt() == 1);
-              assertThat(manifest.filesOf(pod)).containsKeys("common.sh", "supervisors");
-            });
+        .allSatisfy(pod -> {
+          assertThat(Manifest.strings(pod.at("/metadata/labels")))
+              .containsEntry("team", "shop")
+              .doesNotContainValue("wrong");
+          assertThat(pod.at("/spec/serviceAccountName").asText()).isEqualTo("account");
+          assertThat(pod.at("/spec/containers"))
+              .allMatch(container -> container.at("/resources/limits/cpu").asInt() == 1);
+          assertThat(manifest.filesOf(pod)).containsKeys("common.sh", "supervisors");
+        });
   }
 
   /** Otherwise an upgrade would be rejected, or the running pods would leave their Services. */
@@ -184,15 +182,15 @@ final class ChartObjectsTest {
       delimiter = '|',
       textBlock =
           """
-      {}                                                                  | login
-      auth: {existingUsersSecret: users}                                  | users
-      auth: {enabled: false}                                              |
-      replica: {enabled: false}                                           | cache-tokens
-      standby: {enabled: true, source: {server: "old:6379"}}              | login
-      auth: {existingTokenSecret: mine}                                   | mine
-      sentinel: {image: {tag: 1.3.0}}                                     |
-      sentinel: {configuration: sentinel hello-secret 0123456789abcdefgh} |
-      """)
+          {}                                                                  | login
+          auth: {existingUsersSecret: users}                                  | users
+          auth: {enabled: false}                                              |
+          replica: {enabled: false}                                           | cache-tokens
+          standby: {enabled: true, source: {server: "old:6379"}}              | login
+          auth: {existingTokenSecret: mine}                                   | mine
+          sentinel: {image: {tag: 1.3.0}}                                     |
+          sentinel: {configuration: sentinel hello-secret 0123456789abcdefgh} |
+          """)
   void onlySupervisorsThatCanUseItGetTheSecretForHellos(String values, @Nullable String secret)
       throws IOException {
     Manifest manifest = render(values);

@@ -150,11 +150,10 @@ final class ChartUpgradeTest {
             "cannot be turned on or off",
             "sentinel: {" + Chart.EXTERNAL + "}",
             "cannot be turned on or off")
-        .forEach(
-            (values, message) ->
-                assertThatIOException()
-                    .isThrownBy(() -> cluster.render(values))
-                    .withMessageContaining(message));
+        .forEach((values, message) ->
+            assertThatIOException()
+                .isThrownBy(() -> cluster.render(values))
+                .withMessageContaining(message));
   }
 
   @Test

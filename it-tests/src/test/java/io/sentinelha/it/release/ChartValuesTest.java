@@ -275,9 +275,9 @@ final class ChartValuesTest {
     assertThat(
             render(
                 """
-        global: {imageRegistry: mirror.test, defaultStorageClass: fast, imagePullSecrets: [login]}
-        sentinel: {image: {repository: own.test/sentinel-ha}, persistence: {storageClass: slow}}
-        """))
+                global: {imageRegistry: mirror.test, defaultStorageClass: fast, imagePullSecrets: [login]}
+                sentinel: {image: {repository: own.test/sentinel-ha}, persistence: {storageClass: slow}}
+                """))
         .contains("\"mirror.test/redis:", "\"own.test/sentinel-ha:", "{\"name\":\"login\"}")
         .contains("storageClassName: \"fast\"", "storageClassName: \"slow\"");
   }
@@ -287,11 +287,11 @@ final class ChartValuesTest {
       delimiter = '|',
       textBlock =
           """
-      {}                                                                          | aof
-      commonConfiguration: appendonly no                                          | rdb
-      replica: {persistence: {enabled: false}}                                    | none
-      {replica: {persistence: {enabled: false}}, commonConfiguration: save 60 1}  | rdb
-      """)
+          {}                                                                          | aof
+          commonConfiguration: appendonly no                                          | rdb
+          replica: {persistence: {enabled: false}}                                    | none
+          {replica: {persistence: {enabled: false}}, commonConfiguration: save 60 1}  | rdb
+          """)
   void theStartScriptKnowsWhichFilesAreCurrent(String values, String kind) throws IOException {
     assertThat(Chart.files(render(values))).containsEntry("persistence", kind);
   }
@@ -301,10 +301,10 @@ final class ChartValuesTest {
       delimiter = '|',
       textBlock =
           """
-      1.5Gi      | maxmemory-policy allkeys-lru | maxmemory 805306368
-      2000000000 | ''                           | maxmemory 1000000000
-      2G         | maxmemory 0                  | maxmemory 0
-      """)
+          1.5Gi      | maxmemory-policy allkeys-lru | maxmemory 805306368
+          2000000000 | ''                           | maxmemory 1000000000
+          2G         | maxmemory 0                  | maxmemory 0
+          """)
   void aMemoryLimitSetsMaxmemoryUnlessTheOperatorDoes(String limit, String line, String expected)
       throws IOException {
     String values =
@@ -344,9 +344,9 @@ final class ChartValuesTest {
         Chart.files(
             render(
                 """
-            writeSafety: %s
-            auth: {existingUsersSecret: s, users: [{name: app, rules: +get, existingSecret: s}]}
-            """
+                writeSafety: %s
+                auth: {existingUsersSecret: s, users: [{name: app, rules: +get, existingSecret: s}]}
+                """
                     .formatted(isBundled ? "lossless" : "guarded")));
 
     for (StandardUser user :

@@ -134,12 +134,11 @@ final class LookupServer implements AutoCloseable {
                   .collect(joining(",", "{'groups': [", "]}")));
       default ->
           Optional.ofNullable(KINDS.get(path))
-              .map(
-                  kinds ->
-                      "{'groupVersion': '%s', 'resources': %s}"
-                          .formatted(
-                              path.replaceFirst("/apis?/", ""),
-                              kinds.stream().map(k -> resource.formatted(plural(k), k)).toList()));
+              .map(kinds ->
+                  "{'groupVersion': '%s', 'resources': %s}"
+                      .formatted(
+                          path.replaceFirst("/apis?/", ""),
+                          kinds.stream().map(k -> resource.formatted(plural(k), k)).toList()));
     };
   }
 

@@ -103,10 +103,10 @@ final class ReleaseTest {
             onBareMachine(
                 "4711",
                 """
-        mkdir '/tmp/my programs'
-        tar -C '/tmp/my programs' -xf /dist/*.tar.gz
-        '/tmp/my programs'/*/bin/sentinel demo || true
-        """))
+                mkdir '/tmp/my programs'
+                tar -C '/tmp/my programs' -xf /dist/*.tar.gz
+                '/tmp/my programs'/*/bin/sentinel demo || true
+                """))
         .contains(WORKED, "writing through the proxy");
   }
 
@@ -117,17 +117,17 @@ final class ReleaseTest {
             onBareMachine(
                 "4711",
                 """
-        mkdir '/tmp/my programs'
-        cd '/tmp/my programs'
-        tar --strip-components=1 -xf /dist/*.tar.gz
-        echo 'sentinel monitor mymaster 127.0.0.1 6379 2' >sentinel.conf
-        bin/sentinel run sentinel.conf --record recording &
-        until bin/sentinel master-addr mymaster; do kill -0 $!; done
-        bin/sentinel set mymaster quorum 1
-        kill $!
-        wait $!
-        bin/sentinel replay recording
-        """))
+                mkdir '/tmp/my programs'
+                cd '/tmp/my programs'
+                tar --strip-components=1 -xf /dist/*.tar.gz
+                echo 'sentinel monitor mymaster 127.0.0.1 6379 2' >sentinel.conf
+                bin/sentinel run sentinel.conf --record recording &
+                until bin/sentinel master-addr mymaster; do kill -0 $!; done
+                bin/sentinel set mymaster quorum 1
+                kill $!
+                wait $!
+                bin/sentinel replay recording
+                """))
         .contains("+set", "the replay matches the recording");
   }
 
@@ -137,36 +137,36 @@ final class ReleaseTest {
             onBareMachine(
                 "0",
                 """
-        mkdir -p /var/lib/dpkg /var/log
-        echo root:x:0:0::/:/bin/sh >/etc/passwd
-        echo root:x:0: >/etc/group
-        dpkg --force-depends --install /dist/*.deb
-        as='setpriv --reuid sentinel-ha --regid sentinel-ha --clear-groups'
-        start() {
-          while IFS== read -r key value; do
-            if [ "$key" = ExecStart ]; then $as $value & fi
-          done </usr/lib/systemd/system/$1.service
-        }
-        start sentinel-ha
-        supervisor=$!
-        until sentinel master-addr mymaster; do kill -0 $!; done
-        start sentinel-ha-proxy
-        bash -c 'until [[ $(sentinel status) == *"up, 0 clients"* ]]; do ((SECONDS < 120)) || exit; done'
-        kill $! $supervisor
-        wait $!
-        wait $supervisor
-        echo /var/lib/sentinel-ha/*
-        install -d -o sentinel-ha /var/lib/sentinel-ha-server
-        start sentinel-ha-server
-        until bash -c 'exec 3<>/dev/tcp/127.0.0.1/6379' 2>/dev/null; do kill -0 $!; done
-        kill $!
-        wait $! || [ $? = 143 ]
-        gzip -dc /usr/share/man/man1/sentinel-status.1.gz
-        bash -n /usr/share/bash-completion/completions/sentinel
-        dpkg --purge sentinel-ha
-        for gone in /opt /etc /var/lib; do [ ! -e $gone/sentinel-ha ]; done
-        echo /var/lib/sentinel-ha-server/*/*
-        """))
+                mkdir -p /var/lib/dpkg /var/log
+                echo root:x:0:0::/:/bin/sh >/etc/passwd
+                echo root:x:0: >/etc/group
+                dpkg --force-depends --install /dist/*.deb
+                as='setpriv --reuid sentinel-ha --regid sentinel-ha --clear-groups'
+                start() {
+                  while IFS== read -r key value; do
+                    if [ "$key" = ExecStart ]; then $as $value & fi
+                  done </usr/lib/systemd/system/$1.service
+                }
+                start sentinel-ha
+                supervisor=$!
+                until sentinel master-addr mymaster; do kill -0 $!; done
+                start sentinel-ha-proxy
+                bash -c 'until [[ $(sentinel status) == *"up, 0 clients"* ]]; do ((SECONDS < 120)) || exit; done'
+                kill $! $supervisor
+                wait $!
+                wait $supervisor
+                echo /var/lib/sentinel-ha/*
+                install -d -o sentinel-ha /var/lib/sentinel-ha-server
+                start sentinel-ha-server
+                until bash -c 'exec 3<>/dev/tcp/127.0.0.1/6379' 2>/dev/null; do kill -0 $!; done
+                kill $!
+                wait $! || [ $? = 143 ]
+                gzip -dc /usr/share/man/man1/sentinel-status.1.gz
+                bash -n /usr/share/bash-completion/completions/sentinel
+                dpkg --purge sentinel-ha
+                for gone in /opt /etc /var/lib; do [ ! -e $gone/sentinel-ha ]; done
+                echo /var/lib/sentinel-ha-server/*/*
+                """))
         .contains("sentinel.conf.state.json", "appendonly.aof.manifest", ".TH SENTINEL-STATUS");
   }
 
@@ -187,16 +187,15 @@ final class ReleaseTest {
     try {
       await()
           .atMost(Duration.ofMinutes(1))
-          .untilAsserted(
-              () ->
-                  assertThat(
-                          CheckedCommand.run(
-                              directory,
-                              "docker",
-                              "inspect",
-                              "--format={{.State.Health.Status}}",
-                              name))
-                      .startsWith("healthy"));
+          .untilAsserted(() ->
+              assertThat(
+                      CheckedCommand.run(
+                          directory,
+                          "docker",
+                          "inspect",
+                          "--format={{.State.Health.Status}}",
+                          name))
+                  .startsWith("healthy"));
     } finally {
       CheckedCommand.run(directory, "docker", "rm", "--force", "--volumes", name);
     }

@@ -63,11 +63,10 @@ final class LosslessConversionTest {
 
   private void changeUnderWrites(InitializedGroup group, String level) throws Exception {
     FutureTask<Boolean> change =
-        new FutureTask<>(
-            () -> {
-              change(group, level);
-              return true;
-            });
+        new FutureTask<>(() -> {
+          change(group, level);
+          return true;
+        });
     try (RespClient client = group.connect(group.machines().get(1), Service.PROXY, "app")) {
       new Thread(change).start();
       do {

@@ -308,9 +308,8 @@ final class SecuredMaintenanceTest {
         "%s hook start %s --node %s:6379 --config /etc/redis/redis.conf --profile /etc/sentinel-ha/hooks.profile";
 
     assertThatIOException()
-        .isThrownBy(
-            () ->
-                clone.run(hook.formatted(Product.launcher(), NAME, original.address()).split(" ")))
+        .isThrownBy(() ->
+            clone.run(hook.formatted(Product.launcher(), NAME, original.address()).split(" ")))
         .withMessageContaining("is not this machine's address");
   }
 
@@ -409,11 +408,10 @@ final class SecuredMaintenanceTest {
   private void assertOldPasswordsAreRefused() {
     for (Machine machine : group.machines()) {
       for (Service service : List.of(Service.REDIS, Service.SUPERVISOR)) {
-        oldPasswords.forEach(
-            (user, old) ->
-                assertThatIOException()
-                    .isThrownBy(() -> group.connect(machine, service, user, old).close())
-                    .withMessageContaining("WRONGPASS"));
+        oldPasswords.forEach((user, old) ->
+            assertThatIOException()
+                .isThrownBy(() -> group.connect(machine, service, user, old).close())
+                .withMessageContaining("WRONGPASS"));
       }
     }
   }

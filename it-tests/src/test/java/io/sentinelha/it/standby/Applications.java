@@ -63,16 +63,15 @@ final class Applications implements AutoCloseable {
 
   private Thread start(RespClient client, Step step, boolean isWriter) {
     Thread thread =
-        new Thread(
-            () -> {
-              try {
-                while (!isWriter || isWriting) {
-                  step.run(client);
-                }
-              } catch (IOException e) {
-                disconnections.add(e);
-              }
-            });
+        new Thread(() -> {
+          try {
+            while (!isWriter || isWriting) {
+              step.run(client);
+            }
+          } catch (IOException e) {
+            disconnections.add(e);
+          }
+        });
     thread.setDaemon(true);
     thread.start();
     return thread;

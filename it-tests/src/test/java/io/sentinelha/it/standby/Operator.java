@@ -43,14 +43,13 @@ record Operator(SiteGroup group, SiteGroup source) {
         new CommandLine(subject)
             .setOut(writer)
             .setErr(writer)
-            .setExecutionExceptionHandler(
-                (failure, command, parsed) -> {
-                  if (failure instanceof CommandFailedException failed) {
-                    writer.println(failed.text());
-                    return failed.status();
-                  }
-                  throw failure;
-                })
+            .setExecutionExceptionHandler((failure, command, parsed) -> {
+              if (failure instanceof CommandFailedException failed) {
+                writer.println(failed.text());
+                return failed.status();
+              }
+              throw failure;
+            })
             .execute(arguments.toArray(String[]::new));
     assertThat(output.toString()).doesNotContain("secret-of");
     return new Result(status, output.toString());

@@ -296,13 +296,12 @@ final class SiteGroup implements AutoCloseable {
     if (!supervisorPorts.isEmpty()) {
       lines.add("supervisors " + addresses(supervisorPorts));
     }
-    site.certificate.ifPresent(
-        own ->
-            lines.addAll(
-                List.of(
-                    "cacert " + own.certificateFile(),
-                    "cert " + own.certificateFile(),
-                    "key " + own.keyFile())));
+    site.certificate.ifPresent(own ->
+        lines.addAll(
+            List.of(
+                "cacert " + own.certificateFile(),
+                "cert " + own.certificateFile(),
+                "key " + own.keyFile())));
     return Files.write(Files.createTempFile(directory, "", ".profile"), lines);
   }
 

@@ -144,14 +144,13 @@ public final class SiteRelay implements AutoCloseable {
 
   private void spawn(Task task, Closeable atEnd) {
     try {
-      threads.execute(
-          () -> {
-            try (atEnd) {
-              task.run();
-            } catch (IOException | InterruptedException ended) {
-              // One side has closed the connection, or the test is over.
-            }
-          });
+      threads.execute(() -> {
+        try (atEnd) {
+          task.run();
+        } catch (IOException | InterruptedException ended) {
+          // One side has closed the connection, or the test is over.
+        }
+      });
     } catch (RejectedExecutionException closed) {
       // The test is over.
     }

@@ -173,14 +173,13 @@ public final class LinkSession extends ByteToMessageDecoder {
             ? Optional.empty()
             : Optional.of(new Position(words.get(1), Long.parseLong(words.get(2)) - 1));
     new LoginCheck(link, node.eventLoop(), login)
-        .run(
-            problem -> {
-              if (problem.isPresent()) {
-                fail(problem.get());
-              } else {
-                toControl(() -> link.request(this, position));
-              }
-            });
+        .run(problem -> {
+          if (problem.isPresent()) {
+            fail(problem.get());
+          } else {
+            toControl(() -> link.request(this, position));
+          }
+        });
   }
 
   /** May be called on any thread. */
@@ -188,13 +187,12 @@ public final class LinkSession extends ByteToMessageDecoder {
     receivedAt = link.transport.nowMillis();
     server = Optional.of(plan.server());
     node.eventLoop()
-        .execute(
-            () -> {
-              if (node.isActive()) {
-                feed = new SourceFeed(this, link, node, plan);
-                feed.open(capabilities, psync);
-              }
-            });
+        .execute(() -> {
+          if (node.isActive()) {
+            feed = new SourceFeed(this, link, node, plan);
+            feed.open(capabilities, psync);
+          }
+        });
   }
 
   /** The source has accepted PSYNC. */
@@ -235,14 +233,13 @@ public final class LinkSession extends ByteToMessageDecoder {
     failure = reason;
     server = Optional.empty();
     node.eventLoop()
-        .execute(
-            () -> {
-              if (!isRelaying()) {
-                // After any other error, Redis would forget its position, and need a full sync.
-                reply("-NOMASTERLINK " + reason.replaceAll("\\p{Cntrl}", " "));
-              }
-              node.close();
-            });
+        .execute(() -> {
+          if (!isRelaying()) {
+            // After any other error, Redis would forget its position, and need a full sync.
+            reply("-NOMASTERLINK " + reason.replaceAll("\\p{Cntrl}", " "));
+          }
+          node.close();
+        });
   }
 
   private void reply(String line) {

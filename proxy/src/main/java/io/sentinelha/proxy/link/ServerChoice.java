@@ -75,15 +75,13 @@ record ServerChoice(
             node -> node.obstacles(server.product(), server.modules(), server.dataBytes()).stream())
         .findFirst()
         .map(why -> "the standby's node " + why)
-        .or(
-            () ->
-                Optional.ofNullable(survey.doubts().get(server.name()))
-                    .map(
-                        why ->
-                            "the replica "
-                                + server.name()
-                                + " can differ from its master, because "
-                                + why));
+        .or(() ->
+            Optional.ofNullable(survey.doubts().get(server.name()))
+                .map(why ->
+                    "the replica "
+                        + server.name()
+                        + " can differ from its master, because "
+                        + why));
   }
 
   /**

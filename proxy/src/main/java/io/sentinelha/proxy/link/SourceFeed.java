@@ -93,12 +93,11 @@ final class SourceFeed extends ChannelInboundHandlerAdapter {
       ChannelFuture attempt =
           link.transport.connect(node.eventLoop(), address, link.source.tls(), this);
       channel = attempt.channel();
-      attempt.addListener(
-          done -> {
-            if (!done.isSuccess()) {
-              fail(TcpListeners.reason(done.cause()));
-            }
-          });
+      attempt.addListener(done -> {
+        if (!done.isSuccess()) {
+          fail(TcpListeners.reason(done.cause()));
+        }
+      });
     }
   }
 

@@ -29,9 +29,8 @@ final class SourceSettings {
     return CompletableFuture.allOf(
             Stream.of(DATABASES, BUFFER_LIMIT, IGNORES_MAXMEMORY)
                 .map(name -> server.ask("CONFIG", "GET", name))
-                .map(
-                    asked ->
-                        asked.thenAccept(r -> r.map(RespClient::toMap).ifPresent(values::putAll)))
+                .map(asked ->
+                    asked.thenAccept(r -> r.map(RespClient::toMap).ifPresent(values::putAll)))
                 .toArray(CompletableFuture<?>[]::new))
         .thenApply(done -> info.with(values));
   }

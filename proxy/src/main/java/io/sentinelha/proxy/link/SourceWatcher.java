@@ -98,10 +98,9 @@ final class SourceWatcher {
     long began = transport.nowMillis();
     return all(sentinels.values().stream().map(this::askSentinel).toList())
         .thenCompose(this::askMaster)
-        .thenCompose(
-            found ->
-                all(replicasOf(found, inUse).stream().map(this::info).toList())
-                    .thenApply(infos -> summarize(found, infos, began)))
+        .thenCompose(found ->
+            all(replicasOf(found, inUse).stream().map(this::info).toList())
+                .thenApply(infos -> summarize(found, infos, began)))
         .thenCompose(traits::complete);
   }
 
@@ -148,21 +147,19 @@ final class SourceWatcher {
             .toList();
     answers.stream()
         .max(Comparator.comparingLong(Named::epoch))
-        .ifPresent(
-            named -> {
-              master = Optional.of(named.master);
-              replicas = named.replicas;
-            });
+        .ifPresent(named -> {
+          master = Optional.of(named.master);
+          replicas = named.replicas;
+        });
     if (master.isEmpty()) {
       return CompletableFuture.completedFuture(Optional.empty());
     }
     HostPort address = master.get();
     return info(address)
-        .thenCompose(
-            info ->
-                info.filter(SourceInfo::hasGuard).isPresent()
-                    ? isStopped(address).thenApply(is -> is.map(it -> new Master(info.get(), it)))
-                    : CompletableFuture.completedFuture(info.map(i -> new Master(i, false))));
+        .thenCompose(info ->
+            info.filter(SourceInfo::hasGuard).isPresent()
+                ? isStopped(address).thenApply(is -> is.map(it -> new Master(info.get(), it)))
+                : CompletableFuture.completedFuture(info.map(i -> new Master(i, false))));
   }
 
   /** Empty without an answer: a stopped source must not pass for one that takes writes. */
@@ -170,13 +167,11 @@ final class SourceWatcher {
     String setting = "min-replicas-to-write";
     return server(address)
         .ask("CONFIG", "GET", setting)
-        .thenApply(
-            reply ->
-                reply
-                    .map(pairs -> RespClient.toMap(pairs).getOrDefault(setting, ""))
-                    .map(
-                        value ->
-                            value.matches("\\d{1,10}") && WriteStop.isMark(Long.parseLong(value))));
+        .thenApply(reply ->
+            reply
+                .map(pairs -> RespClient.toMap(pairs).getOrDefault(setting, ""))
+                .map(value ->
+                    value.matches("\\d{1,10}") && WriteStop.isMark(Long.parseLong(value))));
   }
 
   /**
@@ -208,13 +203,12 @@ final class SourceWatcher {
     SourceSettings known = settings.computeIfAbsent(address, at -> new SourceSettings());
     return server
         .ask("INFO")
-        .thenCompose(
-            reply ->
-                reply.isEmpty()
-                    ? CompletableFuture.completedFuture(Optional.empty())
-                    : known
-                        .addTo(SourceInfo.of(address, reply.get()), server, transport.nowMillis())
-                        .thenApply(Optional::of));
+        .thenCompose(reply ->
+            reply.isEmpty()
+                ? CompletableFuture.completedFuture(Optional.empty())
+                : known
+                    .addTo(SourceInfo.of(address, reply.get()), server, transport.nowMillis())
+                    .thenApply(Optional::of));
   }
 
   private SourceConnection server(HostPort address) {

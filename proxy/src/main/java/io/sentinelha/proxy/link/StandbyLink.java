@@ -132,16 +132,15 @@ public final class StandbyLink {
   public void onReports() {
     permit
         .get()
-        .ifPresent(
-            consent -> {
-              admission.onRole(consent.role());
-              List<String> followed =
-                  briefings.values().stream()
-                      .map(LinkBriefing::followed)
-                      .filter(s -> !s.isEmpty())
-                      .toList();
-              match.update(consent, followed, survey);
-            });
+        .ifPresent(consent -> {
+          admission.onRole(consent.role());
+          List<String> followed =
+              briefings.values().stream()
+                  .map(LinkBriefing::followed)
+                  .filter(s -> !s.isEmpty())
+                  .toList();
+          match.update(consent, followed, survey);
+        });
   }
 
   public void tick(long now, boolean isStandby, long roleEpoch) {

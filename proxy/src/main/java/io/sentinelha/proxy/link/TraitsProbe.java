@@ -53,21 +53,20 @@ final class TraitsProbe {
       return CompletableFuture.completedFuture(survey);
     }
     return ask(master.get(), survey)
-        .thenApply(
-            done -> {
-              traits =
-                  Optional.of(
-                      new SourceTraits(
-                          Math.max(master.get().databases(), master.get().highestDatabase() + 1),
-                          syncRefusal.orElse(""),
-                          configRefusal.orElse(""),
-                          missingWrites,
-                          lowestLimit(survey),
-                          section.serverLogin().isEmpty()
-                              && section.supervisorLogin().isEmpty()
-                              && section.tls() == null));
-              return survey;
-            });
+        .thenApply(done -> {
+          traits =
+              Optional.of(
+                  new SourceTraits(
+                      Math.max(master.get().databases(), master.get().highestDatabase() + 1),
+                      syncRefusal.orElse(""),
+                      configRefusal.orElse(""),
+                      missingWrites,
+                      lowestLimit(survey),
+                      section.serverLogin().isEmpty()
+                          && section.supervisorLogin().isEmpty()
+                          && section.tls() == null));
+          return survey;
+        });
   }
 
   private CompletableFuture<Void> ask(SourceInfo master, SourceSurvey survey) {
@@ -96,11 +95,10 @@ final class TraitsProbe {
   /** One server that allows it is enough. */
   private CompletableFuture<Optional<String>> syncRefusal(List<SourceInfo> candidates) {
     return refusal(servers.apply(candidates.get(0).address()), LoginCheck.PROBE)
-        .thenCompose(
-            why ->
-                isAllowed(why) || candidates.size() == 1
-                    ? CompletableFuture.completedFuture(why)
-                    : syncRefusal(candidates.subList(1, candidates.size())));
+        .thenCompose(why ->
+            isAllowed(why) || candidates.size() == 1
+                ? CompletableFuture.completedFuture(why)
+                : syncRefusal(candidates.subList(1, candidates.size())));
   }
 
   private static boolean isAllowed(Optional<String> refusal) {
@@ -125,12 +123,11 @@ final class TraitsProbe {
     return server
         .ask(Stream.concat(Stream.of("COMMAND", "INFO"), WRITES.stream()).toArray(String[]::new))
         .thenApply(reply -> reply.map(RespClient::elements).orElse(List.of()))
-        .thenApply(
-            entries ->
-                IntStream.range(0, Math.min(entries.size(), WRITES.size()))
-                    .filter(i -> RespClient.elements(entries.get(i)).isEmpty())
-                    .mapToObj(WRITES::get)
-                    .collect(Collectors.joining(",")));
+        .thenApply(entries ->
+            IntStream.range(0, Math.min(entries.size(), WRITES.size()))
+                .filter(i -> RespClient.elements(entries.get(i)).isEmpty())
+                .mapToObj(WRITES::get)
+                .collect(Collectors.joining(",")));
   }
 
   /** Of the hard and the soft limits. */

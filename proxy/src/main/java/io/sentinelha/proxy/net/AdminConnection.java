@@ -76,12 +76,11 @@ public final class AdminConnection extends ByteToMessageDecoder {
     } else if (!closed) {
       ChannelFuture attempt = transport.connect(loop, address, encryption, this);
       channel = attempt.channel();
-      attempt.addListener(
-          done -> {
-            if (!done.isSuccess()) {
-              fail(TcpListeners.reason(done.cause()));
-            }
-          });
+      attempt.addListener(done -> {
+        if (!done.isSuccess()) {
+          fail(TcpListeners.reason(done.cause()));
+        }
+      });
     }
   }
 

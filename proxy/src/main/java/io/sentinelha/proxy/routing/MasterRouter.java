@@ -379,14 +379,13 @@ public final class MasterRouter {
     if (now < formerUntil) {
       Stream.of(former, promoted).filter(Objects::nonNull).forEach(b -> uses.put(b, Use.LEAVE));
     }
-    servers.forEach(
-        (address, server) -> {
-          if (!isSilent(server)) {
-            uses.put(
-                server.report.backend(),
-                chosen.contains(address) ? Use.OPEN : useOfUnchosen(address, server));
-          }
-        });
+    servers.forEach((address, server) -> {
+      if (!isSilent(server)) {
+        uses.put(
+            server.report.backend(),
+            chosen.contains(address) ? Use.OPEN : useOfUnchosen(address, server));
+      }
+    });
     if (!chosen.isEmpty()) {
       return new SessionRoute(uses, false, false, false);
     }

@@ -52,10 +52,9 @@ final class ModeTracker {
    */
   Optional<LinkPermit> permit(Map<HostPort, String> ids, int supervisors, long now) {
     Map<String, RoleReport> distinct = new HashMap<>();
-    reports.forEach(
-        (at, received) ->
-            distinct.put(
-                ids.getOrDefault(at, at.toString()), received.report.agedBy(now - received.at)));
+    reports.forEach((at, received) ->
+        distinct.put(
+            ids.getOrDefault(at, at.toString()), received.report.agedBy(now - received.at)));
     List<StandbyMemory> memories = reports.values().stream().map(Received::memory).toList();
     return LinkPermit.of(distinct.values(), memories, supervisors);
   }

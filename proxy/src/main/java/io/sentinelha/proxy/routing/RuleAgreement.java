@@ -114,14 +114,11 @@ public final class RuleAgreement {
       return Optional.of(new AnyReplica(withoutRule.get(withoutRule.size() / 2).consequence));
     }
     return byMaster.entrySet().stream()
-        .flatMap(
-            same ->
-                ConfirmationRule.agreed(bestInformed(same.getValue()), voters)
-                    .<Confirmers>map(
-                        rule ->
-                            new Members(
-                                rule, same.getKey(), names.byAddress(), rule.set().confirmations()))
-                    .stream())
+        .flatMap(same ->
+            ConfirmationRule.agreed(bestInformed(same.getValue()), voters)
+                .<Confirmers>map(rule ->
+                    new Members(rule, same.getKey(), names.byAddress(), rule.set().confirmations()))
+                .stream())
         .findFirst();
   }
 

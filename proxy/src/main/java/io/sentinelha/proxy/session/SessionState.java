@@ -217,18 +217,16 @@ final class SessionState {
     if (resp3) {
       into.add(InternalCommand.required(List.of("HELLO", "3"), 1));
     }
-    settings.forEach(
-        (key, args) ->
-            into.add(
-                key.equals("select") || key.startsWith(TRACKING) || key.startsWith(FIELDSET)
-                    ? InternalCommand.required(args, 1)
-                    : InternalCommand.optional(RequestEncoder.encode(args), 1)));
-    subscriptions.forEach(
-        (command, names) -> {
-          List<String> args = new ArrayList<>(List.of(command));
-          args.addAll(names);
-          into.add(InternalCommand.required(args, names.size()));
-        });
+    settings.forEach((key, args) ->
+        into.add(
+            key.equals("select") || key.startsWith(TRACKING) || key.startsWith(FIELDSET)
+                ? InternalCommand.required(args, 1)
+                : InternalCommand.optional(RequestEncoder.encode(args), 1)));
+    subscriptions.forEach((command, names) -> {
+      List<String> args = new ArrayList<>(List.of(command));
+      args.addAll(names);
+      into.add(InternalCommand.required(args, names.size()));
+    });
     if (caching != null) {
       into.add(InternalCommand.required(caching, 1));
     }

@@ -56,14 +56,13 @@ final class SwitchAtEveryPointTest {
   static Stream<Arguments> generatedConversations() {
     return IntStream.range(0, Soak.count("proxy.seeds", 40, 400))
         .mapToObj(Random::new)
-        .map(
-            random ->
-                Arguments.of(
-                    random
-                        .ints(8, 0, PARTS.size())
-                        .mapToObj(PARTS::get)
-                        .collect(Collectors.joining(",")),
-                    5 + random.nextInt(100)));
+        .map(random ->
+            Arguments.of(
+                random
+                    .ints(8, 0, PARTS.size())
+                    .mapToObj(PARTS::get)
+                    .collect(Collectors.joining(",")),
+                5 + random.nextInt(100)));
   }
 
   static Stream<Arguments> conversations() {

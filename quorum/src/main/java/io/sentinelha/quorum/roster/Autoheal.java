@@ -78,11 +78,10 @@ record Autoheal(ClusterContext ctx, PaxosProposer proposer) {
             && ctx.round.isEmpty();
     if (mayShrink && ctx.reachesMajority() && ctx.isCoordinator()) {
       longestDown(term)
-          .ifPresent(
-              who -> {
-                ctx.announce("+cluster-autoclean", who.name() + " is down for too long");
-                proposer.submit(new RosterChange.Remove(who.id(), RemovalReason.CLEANED), 0);
-              });
+          .ifPresent(who -> {
+            ctx.announce("+cluster-autoclean", who.name() + " is down for too long");
+            proposer.submit(new RosterChange.Remove(who.id(), RemovalReason.CLEANED), 0);
+          });
     }
   }
 

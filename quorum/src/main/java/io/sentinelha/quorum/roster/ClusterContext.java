@@ -174,12 +174,11 @@ final class ClusterContext {
 
   Map<String, Long> downTimes() {
     Map<String, Long> all = new TreeMap<>();
-    health.forEach(
-        (id, healthOf) -> {
-          if (healthOf.isDown()) {
-            all.put(id, healthOf.silence(now));
-          }
-        });
+    health.forEach((id, healthOf) -> {
+      if (healthOf.isDown()) {
+        all.put(id, healthOf.silence(now));
+      }
+    });
     return all;
   }
 }

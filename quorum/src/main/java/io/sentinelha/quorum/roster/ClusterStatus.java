@@ -34,15 +34,14 @@ public record ClusterStatus(
   static ClusterStatus of(ClusterContext ctx) {
     List<Row> rows =
         ctx.roster().members().stream()
-            .map(
-                member -> {
-                  if (member.id().equals(ctx.self.id())) {
-                    return new Row(member, true, 0, ctx.roster().version());
-                  }
-                  MemberHealth other = ctx.healthOf(member.id());
-                  boolean isReachable = !other.isDown() && other.beat().isPresent();
-                  return new Row(member, isReachable, other.silence(ctx.now), other.version());
-                })
+            .map(member -> {
+              if (member.id().equals(ctx.self.id())) {
+                return new Row(member, true, 0, ctx.roster().version());
+              }
+              MemberHealth other = ctx.healthOf(member.id());
+              boolean isReachable = !other.isDown() && other.beat().isPresent();
+              return new Row(member, isReachable, other.silence(ctx.now), other.version());
+            })
             .toList();
     boolean hasMajority =
         ctx.roster().exists()

@@ -126,10 +126,9 @@ public record Roster(
    */
   public Roster with(RosterChange change, Epoch at) {
     validate(change)
-        .ifPresent(
-            why -> {
-              throw new IllegalArgumentException(why + ": " + change);
-            });
+        .ifPresent(why -> {
+          throw new IllegalArgumentException(why + ": " + change);
+        });
     long next = version + 1;
     if (change instanceof RosterChange.Bootstrap found) {
       return new Roster(

@@ -57,9 +57,8 @@ public sealed interface RosterChange {
 
     SortedMap<String, String> in(Map<String, String> before) {
       SortedMap<String, String> after = new TreeMap<>(before);
-      texts.forEach(
-          (key, text) ->
-              text.ifPresentOrElse(some -> after.put(key, some), () -> after.remove(key)));
+      texts.forEach((key, text) ->
+          text.ifPresentOrElse(some -> after.put(key, some), () -> after.remove(key)));
       return after;
     }
 

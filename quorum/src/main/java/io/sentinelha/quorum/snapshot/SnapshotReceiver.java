@@ -52,15 +52,14 @@ public record SnapshotReceiver(
   /** For each node {@code ADDRESS|PRODUCT|VERSION|MODULES|MAXMEMORY}, with spaces between them. */
   public static String format(List<SnapshotReceiver> nodes) {
     return nodes.stream()
-        .map(
-            node ->
-                String.join(
-                    "|",
-                    node.address,
-                    node.version.map(own -> own.product().name()).orElse(""),
-                    node.version.map(ServerVersion::number).orElse(""),
-                    String.join(",", node.modules).replaceAll("[| ]", "?"),
-                    Long.toString(node.maxMemory)))
+        .map(node ->
+            String.join(
+                "|",
+                node.address,
+                node.version.map(own -> own.product().name()).orElse(""),
+                node.version.map(ServerVersion::number).orElse(""),
+                String.join(",", node.modules).replaceAll("[| ]", "?"),
+                Long.toString(node.maxMemory)))
         .collect(Collectors.joining(" "));
   }
 
@@ -69,16 +68,15 @@ public record SnapshotReceiver(
     return Stream.of(text.split(" ", -1))
         .map(entry -> entry.split("\\|", -1))
         .filter(parts -> parts.length >= 5 && parts[4].matches("\\d{1,18}"))
-        .map(
-            parts ->
-                new SnapshotReceiver(
-                    parts[0],
-                    Stream.of(ServerVersion.Product.values())
-                        .filter(product -> product.name().equals(parts[1]))
-                        .findAny()
-                        .flatMap(product -> ServerVersion.of(product, parts[2], false)),
-                    parts[3].isEmpty() ? List.of() : List.of(parts[3].split(",", -1)),
-                    Long.parseLong(parts[4])))
+        .map(parts ->
+            new SnapshotReceiver(
+                parts[0],
+                Stream.of(ServerVersion.Product.values())
+                    .filter(product -> product.name().equals(parts[1]))
+                    .findAny()
+                    .flatMap(product -> ServerVersion.of(product, parts[2], false)),
+                parts[3].isEmpty() ? List.of() : List.of(parts[3].split(",", -1)),
+                Long.parseLong(parts[4])))
         .toList();
   }
 }

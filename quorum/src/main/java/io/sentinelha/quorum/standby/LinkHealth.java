@@ -30,13 +30,12 @@ public record LinkHealth(
   /** The inverse of {@link #fields}; empty for a link of release 1.3.0. */
   public static Optional<LinkHealth> of(Map<String, String> fields) {
     return CopyRecord.parse(fields.getOrDefault("link-copy", ""))
-        .map(
-            copy ->
-                new LinkHealth(
-                    copy,
-                    fields.getOrDefault("link-login-failure", ""),
-                    fields.getOrDefault("link-full-sync-obstacle", ""),
-                    fields.getOrDefault("link-repeated-syncs", ""),
-                    SourceFacts.number(fields, "link-wrong-source") == 1));
+        .map(copy ->
+            new LinkHealth(
+                copy,
+                fields.getOrDefault("link-login-failure", ""),
+                fields.getOrDefault("link-full-sync-obstacle", ""),
+                fields.getOrDefault("link-repeated-syncs", ""),
+                SourceFacts.number(fields, "link-wrong-source") == 1));
   }
 }

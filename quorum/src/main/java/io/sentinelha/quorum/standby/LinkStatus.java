@@ -58,14 +58,13 @@ public record LinkStatus(
     return Arrays.stream(State.values())
         .filter(state -> state.wireName().equals(fields.get("link-state")))
         .findFirst()
-        .map(
-            state ->
-                new LinkStatus(
-                    state,
-                    fields.getOrDefault("link-reason", ""),
-                    SourceFacts.number(fields, "lag-bytes"),
-                    SourceFacts.number(fields, "lag-ms"),
-                    List.of(fields.getOrDefault("link-ports", "").split(",", -1)),
-                    SourceFacts.of(fields)));
+        .map(state ->
+            new LinkStatus(
+                state,
+                fields.getOrDefault("link-reason", ""),
+                SourceFacts.number(fields, "lag-bytes"),
+                SourceFacts.number(fields, "lag-ms"),
+                List.of(fields.getOrDefault("link-ports", "").split(",", -1)),
+                SourceFacts.of(fields)));
   }
 }

@@ -22,11 +22,9 @@ public record RoleReport(RoleRecord role, StandbyData data) {
     long millis = Long.parseLong(parts[2]);
     OptionalLong age = millis < 0 ? OptionalLong.empty() : OptionalLong.of(millis);
     return RoleRecord.parse(parts[0])
-        .flatMap(
-            role ->
-                StandbyData.parse(parts[3])
-                    .map(
-                        histories -> new RoleReport(role, new StandbyData(histories, floor, age))));
+        .flatMap(role ->
+            StandbyData.parse(parts[3])
+                .map(histories -> new RoleReport(role, new StandbyData(histories, floor, age))));
   }
 
   @Override

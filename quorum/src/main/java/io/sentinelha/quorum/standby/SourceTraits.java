@@ -41,14 +41,13 @@ public record SourceTraits(
   /** The inverse of {@link #fields}; empty if the proxy or the supervisor runs release 1.3.0. */
   public static Optional<SourceTraits> of(Map<String, String> fields) {
     return Optional.ofNullable(fields.get("source-open"))
-        .map(
-            open ->
-                new SourceTraits(
-                    SourceFacts.number(fields, "source-databases"),
-                    fields.getOrDefault("source-sync-refusal", ""),
-                    fields.getOrDefault("source-config-refusal", ""),
-                    fields.getOrDefault("source-missing-writes", ""),
-                    SourceFacts.number(fields, "source-buffer-bytes"),
-                    open.equals("1")));
+        .map(open ->
+            new SourceTraits(
+                SourceFacts.number(fields, "source-databases"),
+                fields.getOrDefault("source-sync-refusal", ""),
+                fields.getOrDefault("source-config-refusal", ""),
+                fields.getOrDefault("source-missing-writes", ""),
+                SourceFacts.number(fields, "source-buffer-bytes"),
+                open.equals("1")));
   }
 }

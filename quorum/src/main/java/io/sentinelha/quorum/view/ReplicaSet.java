@@ -50,11 +50,10 @@ public record ReplicaSet(int syncReplicas, List<Member> members) {
     Stream<Member> others =
         members.stream()
             .filter(old -> !old.id().equals(added.id()))
-            .flatMap(
-                old ->
-                    old.address().equals(added.address())
-                        ? vacated.map(address -> new Member(old.id(), address)).stream()
-                        : Stream.of(old));
+            .flatMap(old ->
+                old.address().equals(added.address())
+                    ? vacated.map(address -> new Member(old.id(), address)).stream()
+                    : Stream.of(old));
     return new ReplicaSet(syncReplicas, Stream.concat(others, Stream.of(added)).toList());
   }
 

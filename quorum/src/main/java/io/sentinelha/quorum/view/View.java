@@ -63,9 +63,8 @@ public record View(long era, Term term, long version, List<ReplicaSet> sets) {
     ReplicaSet next = newestSet();
     boolean agreed =
         sets.stream()
-            .allMatch(
-                set ->
-                    set.agreesTo(next, hasStored) || set.isAccountedFor(hasStored, next.members()));
+            .allMatch(set ->
+                set.agreesTo(next, hasStored) || set.isAccountedFor(hasStored, next.members()));
     return sets.size() > 1 && agreed && next.count(hasStored) >= next.writeQuorum()
         ? new View(era, term, version + 1, List.of(next))
         : this;

@@ -311,31 +311,27 @@ final class RosterModel {
   private void collect(State state, String id, Stand stand) {
     state
         .nodes()
-        .forEach(
-            (voter, node) -> {
-              boolean may =
-                  !voter.equals(id)
-                      && stand.epoch().isAfter(node.voted())
-                      && rule.mayVote(node.ledger(), voter, id, stand.electorate(), stand.epoch());
-              if (may) {
-                Draft draft = new Draft(state);
-                draft.nodes.put(
-                    voter, new Node(node.ledger(), node.round(), stand.epoch(), node.stand()));
-                Set<String> votes = new TreeSet<>(stand.votes());
-                votes.add(voter);
-                Stand more = new Stand(stand.epoch(), stand.electorate(), stand.needed(), votes);
-                Node candidate = draft.node(id);
-                draft.nodes.put(
-                    id,
-                    new Node(
-                        candidate.ledger(),
-                        candidate.round(),
-                        candidate.voted(),
-                        Optional.of(more)));
-                count(draft, id, more);
-                visit(done(draft, state.wanting(), state.candidates()));
-              }
-            });
+        .forEach((voter, node) -> {
+          boolean may =
+              !voter.equals(id)
+                  && stand.epoch().isAfter(node.voted())
+                  && rule.mayVote(node.ledger(), voter, id, stand.electorate(), stand.epoch());
+          if (may) {
+            Draft draft = new Draft(state);
+            draft.nodes.put(
+                voter, new Node(node.ledger(), node.round(), stand.epoch(), node.stand()));
+            Set<String> votes = new TreeSet<>(stand.votes());
+            votes.add(voter);
+            Stand more = new Stand(stand.epoch(), stand.electorate(), stand.needed(), votes);
+            Node candidate = draft.node(id);
+            draft.nodes.put(
+                id,
+                new Node(
+                    candidate.ledger(), candidate.round(), candidate.voted(), Optional.of(more)));
+            count(draft, id, more);
+            visit(done(draft, state.wanting(), state.candidates()));
+          }
+        });
   }
 
   private static void count(Draft draft, String id, Stand stand) {

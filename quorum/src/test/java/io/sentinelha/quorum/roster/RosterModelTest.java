@@ -65,10 +65,9 @@ final class RosterModelTest {
 
   @Test
   void withoutTheElectorateTwoLeadInOneEpoch() {
-    assertBreaks(
-        (ledger, voter, candidate, electorate, epoch) ->
-            ledger.mayVote(voter, candidate, ledger.roster().electorate(), epoch)
-                || (ledger.roster().has(voter) && !epoch.isAfter(ledger.roster().floor())));
+    assertBreaks((ledger, voter, candidate, electorate, epoch) ->
+        ledger.mayVote(voter, candidate, ledger.roster().electorate(), epoch)
+            || (ledger.roster().has(voter) && !epoch.isAfter(ledger.roster().floor())));
   }
 
   private static void assertBreaks(VoteRule rule) {

@@ -63,21 +63,19 @@ public final class CommandFamilies {
   private static void users(DataCommandRegistry registry) {
     registry.table(CommandFamilies.class, "acl.txt");
     AclCommands.register(registry.common());
-    registry.beforeStart(
-        () -> {
-          Setting password =
-              Objects.requireNonNull(registry.engine().settings().find("requirepass"));
-          if (!password.isDefault()
-              && registry.engine().access() instanceof Acl acl
-              && !acl.requiresPassword(password.get())) {
-            LoggerFactory.getLogger(CommandFamilies.class)
-                .warn(
-                    "requirepass has no effect: as in Redis, the aclfile or a 'user default' line takes"
-                        + " precedence, and it {}. Set the password of the user 'default' there",
-                    acl.isOpen()
-                        ? "allows access without a password"
-                        : "does not contain that password");
-          }
-        });
+    registry.beforeStart(() -> {
+      Setting password = Objects.requireNonNull(registry.engine().settings().find("requirepass"));
+      if (!password.isDefault()
+          && registry.engine().access() instanceof Acl acl
+          && !acl.requiresPassword(password.get())) {
+        LoggerFactory.getLogger(CommandFamilies.class)
+            .warn(
+                "requirepass has no effect: as in Redis, the aclfile or a 'user default' line takes"
+                    + " precedence, and it {}. Set the password of the user 'default' there",
+                acl.isOpen()
+                    ? "allows access without a password"
+                    : "does not contain that password");
+      }
+    });
   }
 }

@@ -135,18 +135,17 @@ public final class Eviction {
     guard = registry.guard(CommandGuard.GuardStage.MEMORY, this::check);
     registry.cron(this::measure);
     registry.endOfIteration(this::watchHeap);
-    maxmemory.onChange(
-        () -> {
-          guard.set(true);
-          if (isLimitLowered()) {
-            log.warn(
-                "maxmemory is {} MB, but at most {} MB of data fit, so that limit applies."
-                    + " Give the server more memory, or lower maxmemory",
-                maxmemory.value() >> 20,
-                heapBytes >> 20);
-          }
-          scheduleEviction();
-        });
+    maxmemory.onChange(() -> {
+      guard.set(true);
+      if (isLimitLowered()) {
+        log.warn(
+            "maxmemory is {} MB, but at most {} MB of data fit, so that limit applies."
+                + " Give the server more memory, or lower maxmemory",
+            maxmemory.value() >> 20,
+            heapBytes >> 20);
+      }
+      scheduleEviction();
+    });
   }
 
   /** While this holds, a replica evicts nothing, whatever replica-ignore-maxmemory says. */

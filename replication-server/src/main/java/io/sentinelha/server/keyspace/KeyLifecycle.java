@@ -352,12 +352,11 @@ public final class KeyLifecycle {
     long count = 0;
     for (Database db : which) {
       invalidations.allChanged();
-      db.watchers.forEach(
-          (key, clients) -> {
-            if (db.find(key.toArray()) != null) {
-              clients.forEach(client -> DataSession.of(client).noteChange(db, key, true));
-            }
-          });
+      db.watchers.forEach((key, clients) -> {
+        if (db.find(key.toArray()) != null) {
+          clients.forEach(client -> DataSession.of(client).noteChange(db, key, true));
+        }
+      });
       count += db.clear();
       allReady(db);
     }
@@ -379,20 +378,19 @@ public final class KeyLifecycle {
 
   private void touchWatched(Database db, Database other) {
     invalidations.allChanged();
-    db.watchers.forEach(
-        (key, clients) -> {
-          byte[] name = key.toArray();
-          Object coming = other.find(name);
-          boolean isLive = coming != null && !isExpired(coming);
-          for (ServerClient client : clients) {
-            DataSession session = DataSession.of(client);
-            if (isLive || db.find(name) != null) {
-              session.noteChange(db, key, !isLive);
-            }
-            if (coming != null && !isLive) {
-              session.noteExpired(db, key);
-            }
-          }
-        });
+    db.watchers.forEach((key, clients) -> {
+      byte[] name = key.toArray();
+      Object coming = other.find(name);
+      boolean isLive = coming != null && !isExpired(coming);
+      for (ServerClient client : clients) {
+        DataSession session = DataSession.of(client);
+        if (isLive || db.find(name) != null) {
+          session.noteChange(db, key, !isLive);
+        }
+        if (coming != null && !isLive) {
+          session.noteExpired(db, key);
+        }
+      }
+    });
   }
 }

@@ -147,12 +147,11 @@ public final class TrackingInvalidations implements CommandObserver {
     }
     Bytes name = Bytes.of(key);
     invalidateReaders(name, writer);
-    prefixes.forEach(
-        (client, wanted) -> {
-          if (wanted.stream().anyMatch(p -> startsWith(key, p))) {
-            enqueue(client, name, writer);
-          }
-        });
+    prefixes.forEach((client, wanted) -> {
+      if (wanted.stream().anyMatch(p -> startsWith(key, p))) {
+        enqueue(client, name, writer);
+      }
+    });
   }
 
   /** Call when a database was flushed, swapped or reloaded. */
@@ -186,16 +185,13 @@ public final class TrackingInvalidations implements CommandObserver {
     if ((pending.isEmpty() && !isFlushPending) || server.isInTransaction()) {
       return;
     }
-    pending.forEach(
-        (client, keys) -> {
-          if (TrackingOptions.of(client).broadcast()) {
-            prefixes
-                .getOrDefault(client, List.of())
-                .forEach(prefix -> broadcast(client, prefix, keys));
-          } else {
-            keys.forEach(key -> message(client, reply -> reply.array(1).bulk(key)));
-          }
-        });
+    pending.forEach((client, keys) -> {
+      if (TrackingOptions.of(client).broadcast()) {
+        prefixes.getOrDefault(client, List.of()).forEach(prefix -> broadcast(client, prefix, keys));
+      } else {
+        keys.forEach(key -> message(client, reply -> reply.array(1).bulk(key)));
+      }
+    });
     pending.clear();
     if (isFlushPending) {
       isFlushPending = false;

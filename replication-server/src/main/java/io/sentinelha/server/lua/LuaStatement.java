@@ -127,29 +127,28 @@ interface LuaStatement {
       Expression source = sources.get(0);
       return of(frame -> variable.set(frame, source.value(frame)));
     }
-    return of(
-        frame -> {
-          Object[] places = new Object[2 * targets.size()];
-          for (int i = 0; i < targets.size(); i++) {
-            if (targets.get(i) instanceof Expression.Index index) {
-              places[2 * i] = index.container().value(frame);
-              places[2 * i + 1] = index.key().value(frame);
-            }
-          }
-          Object[] values = Expression.values(frame, sources);
-          for (int i = targets.size() - 1; i >= 0; i--) {
-            if (targets.get(i) instanceof Expression.Index index) {
-              frame
-                  .at(index.line())
-                  .assign(
-                      places[2 * i],
-                      places[2 * i + 1],
-                      LuaValues.at(values, i),
-                      index.container().name());
-            } else {
-              ((Variable) targets.get(i)).set(frame, LuaValues.at(values, i));
-            }
-          }
-        });
+    return of(frame -> {
+      Object[] places = new Object[2 * targets.size()];
+      for (int i = 0; i < targets.size(); i++) {
+        if (targets.get(i) instanceof Expression.Index index) {
+          places[2 * i] = index.container().value(frame);
+          places[2 * i + 1] = index.key().value(frame);
+        }
+      }
+      Object[] values = Expression.values(frame, sources);
+      for (int i = targets.size() - 1; i >= 0; i--) {
+        if (targets.get(i) instanceof Expression.Index index) {
+          frame
+              .at(index.line())
+              .assign(
+                  places[2 * i],
+                  places[2 * i + 1],
+                  LuaValues.at(values, i),
+                  index.container().name());
+        } else {
+          ((Variable) targets.get(i)).set(frame, LuaValues.at(values, i));
+        }
+      }
+    });
   }
 }

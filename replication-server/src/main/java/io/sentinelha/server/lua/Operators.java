@@ -73,14 +73,13 @@ record Operators(Expression left, Expression right, int line) {
   }
 
   private Expression arithmetic(String metamethod, DoubleBinaryOperator operation) {
-    return strict(
-        (lua, a, b) -> {
-          Double x = LuaValues.number(a);
-          Double y = LuaValues.number(b);
-          return x != null && y != null
-              ? operation.applyAsDouble(x, y)
-              : fallBack(lua, metamethod, a, b, x == null);
-        });
+    return strict((lua, a, b) -> {
+      Double x = LuaValues.number(a);
+      Double y = LuaValues.number(b);
+      return x != null && y != null
+          ? operation.applyAsDouble(x, y)
+          : fallBack(lua, metamethod, a, b, x == null);
+    });
   }
 
   private Object concatenate(LuaState lua, Object a, Object b) {

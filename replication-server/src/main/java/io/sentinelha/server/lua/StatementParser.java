@@ -248,11 +248,10 @@ final class StatementParser {
     if (in.accept("function")) {
       List<Variable.Local> self = declare(List.of(in.expect(Lexer.NAME)));
       Expression function = function(false, in.line());
-      return LuaStatement.of(
-          frame -> {
-            Variable.Local.declare(frame, self, LuaValues.NONE);
-            self.get(0).set(frame, function.value(frame));
-          });
+      return LuaStatement.of(frame -> {
+        Variable.Local.declare(frame, self, LuaValues.NONE);
+        self.get(0).set(frame, function.value(frame));
+      });
     }
     List<String> names = names();
     List<Expression> sources = in.accept("=") ? expressions.list() : List.of();

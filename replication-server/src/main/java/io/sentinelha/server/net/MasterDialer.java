@@ -47,11 +47,10 @@ public record MasterDialer(
     if (literal != null) {
       group.execute(() -> connect(connection, attempts(route), route));
     } else {
-      helper.execute(
-          () -> {
-            Deque<Attempt> found = attempts(route);
-            group.execute(() -> connect(connection, found, route));
-          });
+      helper.execute(() -> {
+        Deque<Attempt> found = attempts(route);
+        group.execute(() -> connect(connection, found, route));
+      });
     }
     return connection;
   }
@@ -124,16 +123,15 @@ public record MasterDialer(
     ChannelFuture future =
         bootstrap.connect(new InetSocketAddress(attempt.address(), route.port()));
     connection.setChannel(future.channel());
-    future.addListener(
-        done -> {
-          if (done.isSuccess()) {
-            return; // The connection receives channelActive.
-          }
-          if (attempts.isEmpty() || connection.isAbandoned()) {
-            connection.failed(String.valueOf(done.cause().getMessage()));
-          } else {
-            connect(connection, attempts, route);
-          }
-        });
+    future.addListener(done -> {
+      if (done.isSuccess()) {
+        return; // The connection receives channelActive.
+      }
+      if (attempts.isEmpty() || connection.isAbandoned()) {
+        connection.failed(String.valueOf(done.cause().getMessage()));
+      } else {
+        connect(connection, attempts, route);
+      }
+    });
   }
 }

@@ -267,11 +267,10 @@ final class AofWriter implements PropagationSink {
       syncing = true;
       long size = to.size();
       long sequence = writtenSequence;
-      helper.execute(
-          () -> {
-            sync(to, size, sequence);
-            syncing = false;
-          });
+      helper.execute(() -> {
+        sync(to, size, sequence);
+        syncing = false;
+      });
     }
   }
 

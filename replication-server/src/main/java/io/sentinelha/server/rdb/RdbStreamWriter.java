@@ -12,12 +12,11 @@ record RdbStreamWriter(RdbOutput out) {
 
   void write(StreamValue stream) throws IOException {
     out.length(stream.nodeCount());
-    stream.forEachNode(
-        (first, bytes, length) -> {
-          out.length(16);
-          raw(first);
-          out.string(bytes, 0, length);
-        });
+    stream.forEachNode((first, bytes, length) -> {
+      out.length(16);
+      raw(first);
+      out.string(bytes, 0, length);
+    });
     out.length(stream.size());
     id(stream.lastId());
     id(stream.firstId());

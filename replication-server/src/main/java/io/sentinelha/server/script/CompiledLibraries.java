@@ -65,14 +65,12 @@ final class CompiledLibraries {
         .forEach(library -> fresh.put(library.name, library));
     Set<String> taken = new HashSet<>();
     for (FunctionLibrary library : fresh.values()) {
-      library.members.forEach(
-          (key, member) -> {
-            RegisteredFunction old = replacesAll ? null : members().get(key);
-            if (!taken.add(key) || (old != null && !fresh.containsKey(old.library().name))) {
-              throw CommandError.latin(
-                  "ERR Function " + member.script().name() + " already exists");
-            }
-          });
+      library.members.forEach((key, member) -> {
+        RegisteredFunction old = replacesAll ? null : members().get(key);
+        if (!taken.add(key) || (old != null && !fresh.containsKey(old.library().name))) {
+          throw CommandError.latin("ERR Function " + member.script().name() + " already exists");
+        }
+      });
     }
     compiled.putAll(fresh);
   }

@@ -43,12 +43,11 @@ final class ClientEvictionTest {
             ReplicationTestNode.bundled(folder, "--maxmemory-clients", "200kb");
         RawClient greedy = new RawClient(ours.port())) {
       assertThatIOException()
-          .isThrownBy(
-              () -> {
-                for (int i = 0; i < 300; i++) {
-                  greedy.call((command + " " + i + "x".repeat(1_000)).split(" "));
-                }
-              });
+          .isThrownBy(() -> {
+            for (int i = 0; i < 300; i++) {
+              greedy.call((command + " " + i + "x".repeat(1_000)).split(" "));
+            }
+          });
       assertThat(ours.number("evicted_clients")).isEqualTo(1);
     }
   }

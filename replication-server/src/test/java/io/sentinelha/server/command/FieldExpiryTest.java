@@ -154,11 +154,10 @@ final class FieldExpiryTest {
     expireActively();
     assertThat(items)
         .hasSize(2)
-        .allSatisfy(
-            item -> {
-              HashValue hash = (HashValue) ((HeapEntry) item).value();
-              assertThat(hash.size()).isEqualTo(2);
-              assertThat(hash.expiryOf(Slice.of("gone".getBytes(ISO_8859_1)))).isEqualTo(at);
-            });
+        .allSatisfy(item -> {
+          HashValue hash = (HashValue) ((HeapEntry) item).value();
+          assertThat(hash.size()).isEqualTo(2);
+          assertThat(hash.expiryOf(Slice.of("gone".getBytes(ISO_8859_1)))).isEqualTo(at);
+        });
   }
 }

@@ -79,12 +79,13 @@ final class NewerCommandsTest {
     String[] request = {
       "EVAL",
       """
-        local digests = {}
-        for length = 0, #ARGV[1] do
-          redis.call('set', 'k', ARGV[1]:sub(1, length))
-          digests[length + 1] = redis.call('digest', 'k')
-        end
-        return digests""",
+      local digests = {}
+      for length = 0, #ARGV[1] do
+        redis.call('set', 'k', ARGV[1]:sub(1, length))
+        digests[length + 1] = redis.call('digest', 'k')
+      end
+      return digests\
+      """,
       "0",
       new String(bytes, ISO_8859_1)
     };

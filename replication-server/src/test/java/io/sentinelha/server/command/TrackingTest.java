@@ -25,19 +25,19 @@ final class TrackingTest {
       quoteCharacter = '"',
       textBlock =
           """
-      ON                | GET a                      | SET a 1; SET a 2; SET b 1
-      ON                | LLEN a                     | RPUSH a x
-      ON                | SET a 1; GET a             | RENAME a b
-      ON                | SET a 1; GET a             | EXPIRE a 100
-      ON                | EVAL redis.call('get','a') 1 a | INCR a
-      ON                | EVAL redis.call('get','a') 2 a b | INCR b
-      ON                | EVAL redis.call('ping') 1 a; GET b | INCR a; INCR b
-      ON                | GET a                      | FLUSHALL
-      ON OPTIN          | CLIENT CACHING YES; GET a; GET b | MSET a 1 b 2
-      ON OPTOUT         | CLIENT CACHING NO; GET a; GET b  | MSET a 1 b 2
-      ON NOLOOP         | GET a; SET a 1; GET b      | SET b 1
-      ON BCAST PREFIX a | PING                       | SET b 1; HSET ab f 1
-      """)
+          ON                | GET a                      | SET a 1; SET a 2; SET b 1
+          ON                | LLEN a                     | RPUSH a x
+          ON                | SET a 1; GET a             | RENAME a b
+          ON                | SET a 1; GET a             | EXPIRE a 100
+          ON                | EVAL redis.call('get','a') 1 a | INCR a
+          ON                | EVAL redis.call('get','a') 2 a b | INCR b
+          ON                | EVAL redis.call('ping') 1 a; GET b | INCR a; INCR b
+          ON                | GET a                      | FLUSHALL
+          ON OPTIN          | CLIENT CACHING YES; GET a; GET b | MSET a 1 b 2
+          ON OPTOUT         | CLIENT CACHING NO; GET a; GET b  | MSET a 1 b 2
+          ON NOLOOP         | GET a; SET a 1; GET b      | SET b 1
+          ON BCAST PREFIX a | PING                       | SET b 1; HSET ab f 1
+          """)
   @NeedsRedis
   void invalidationsAreThoseOfRedis(String mode, String reads, String writes) throws Exception {
     try (ReplicationTestNode ours = ReplicationTestNode.bundled(folder.resolve("ours"));

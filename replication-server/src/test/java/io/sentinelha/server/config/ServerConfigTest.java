@@ -205,7 +205,8 @@ final class ServerConfigTest {
         .isEqualTo(
             """
             redis.conf:1: cluster-enabled: cluster mode is not supported: set it to no, or use redis-server
-            redis.conf:2: loadmodule: modules are not supported: remove the directive, or use redis-server""");
+            redis.conf:2: loadmodule: modules are not supported: remove the directive, or use redis-server\
+            """);
   }
 
   /** All that the redis.conf of a distribution sets but for replication. */

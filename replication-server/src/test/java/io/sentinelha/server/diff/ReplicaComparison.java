@@ -50,10 +50,9 @@ final class ReplicaComparison {
               : Optional.of(
                   new SequenceComparison.Difference(
                       0, FULL_SYNCS, before, after + " " + failedCommands())))
-          .map(
-              found ->
-                  new SequenceComparison.Difference(
-                      steps.size(), found.step(), found.real(), found.ours()));
+          .map(found ->
+              new SequenceComparison.Difference(
+                  steps.size(), found.step(), found.real(), found.ours()));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -148,11 +148,10 @@ final class RestartRun implements AutoCloseable {
   private static void awaitInfo(RawClient peer, String... lines) {
     await()
         .atMost(TIMEOUT)
-        .until(
-            () -> {
-              String info = peer.call("INFO", "persistence");
-              return List.of(lines).stream().allMatch(line -> info.contains(line + "\r\n"));
-            });
+        .until(() -> {
+          String info = peer.call("INFO", "persistence");
+          return List.of(lines).stream().allMatch(line -> info.contains(line + "\r\n"));
+        });
   }
 
   /** Flushes data that the persistence mode does not promise to keep across a kill. */

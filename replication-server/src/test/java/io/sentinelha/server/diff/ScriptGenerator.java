@@ -62,22 +62,21 @@ final class ScriptGenerator {
 
   private static String fill(String form, int depth, SplittableRandom random) {
     return HOLE.matcher(form)
-        .replaceAll(
-            hole ->
-                Matcher.quoteReplacement(
-                    switch (hole.group()) {
-                      case "N" ->
-                          fill(pick(depth == 0 ? NUMBERS : TO_NUMBER, random), depth - 1, random);
-                      case "S" ->
-                          fill(pick(depth == 0 ? STRINGS : TO_STRING, random), depth - 1, random);
-                      default ->
-                          "'"
-                              + pick(List.of("", "", "^"), random)
-                              + pick(ITEMS, random)
-                              + pick(ITEMS, random)
-                              + pick(List.of("", "", "$"), random)
-                              + "'";
-                    }));
+        .replaceAll(hole ->
+            Matcher.quoteReplacement(
+                switch (hole.group()) {
+                  case "N" ->
+                      fill(pick(depth == 0 ? NUMBERS : TO_NUMBER, random), depth - 1, random);
+                  case "S" ->
+                      fill(pick(depth == 0 ? STRINGS : TO_STRING, random), depth - 1, random);
+                  default ->
+                      "'"
+                          + pick(List.of("", "", "^"), random)
+                          + pick(ITEMS, random)
+                          + pick(ITEMS, random)
+                          + pick(List.of("", "", "$"), random)
+                          + "'";
+                }));
   }
 
   private static String pick(List<String> choices, SplittableRandom random) {

@@ -45,14 +45,13 @@ record Step(int client, List<String> words) {
   private static String quoted(String word) {
     StringBuilder text = new StringBuilder("\"");
     word.chars()
-        .forEach(
-            c -> {
-              if (c < ' ' || c > 126 || c == '"' || c == '\\') {
-                text.append(String.format("\\x%02x", c));
-              } else {
-                text.append((char) c);
-              }
-            });
+        .forEach(c -> {
+          if (c < ' ' || c > 126 || c == '"' || c == '\\') {
+            text.append(String.format("\\x%02x", c));
+          } else {
+            text.append((char) c);
+          }
+        });
     return text.append('"').toString();
   }
 

@@ -153,9 +153,8 @@ final class VersionNeutralSteps {
           default -> List.of();
         };
     return keys.stream()
-        .map(
-            key ->
-                new Step(0, List.of("xgroup", "createconsumer", key, words.get(2), words.get(3))))
+        .map(key ->
+            new Step(0, List.of("xgroup", "createconsumer", key, words.get(2), words.get(3))))
         .toList();
   }
 }

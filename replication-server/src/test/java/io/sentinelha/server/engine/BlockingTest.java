@@ -21,11 +21,10 @@ final class BlockingTest {
 
   private static List<CommandFamily> families() {
     List<CommandFamily> all = new ArrayList<>(CommandFamilies.all());
-    all.add(
-        registry -> {
-          registry.table(BlockingTest.class, "blget.txt");
-          registry.on("blget", BlockingTest::take);
-        });
+    all.add(registry -> {
+      registry.table(BlockingTest.class, "blget.txt");
+      registry.on("blget", BlockingTest::take);
+    });
     return all;
   }
 

@@ -68,13 +68,11 @@ public final class TestEngine {
   public static List<CommandFamily> allFamilies() {
     List<CommandFamily> families = new ArrayList<>(CommandFamilies.all());
     families.add(MigrateCommand::register);
-    families.add(
-        registry -> {
-          Persistence persistence =
-              new Persistence(registry.engine(), Runnable::run, Runnable::run);
-          new Replication(persistence).register(registry);
-          persistence.register(registry);
-        });
+    families.add(registry -> {
+      Persistence persistence = new Persistence(registry.engine(), Runnable::run, Runnable::run);
+      new Replication(persistence).register(registry);
+      persistence.register(registry);
+    });
     return families;
   }
 }

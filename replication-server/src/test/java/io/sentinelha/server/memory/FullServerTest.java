@@ -185,12 +185,11 @@ final class FullServerTest {
   private static void awaitSnapshots(RawClient client) {
     await()
         .atMost(PATIENCE)
-        .until(
-            () ->
-                client
-                    .summarize("INFO persistence")
-                    .lines()
-                    .noneMatch(line -> line.matches(".*(_in_progress|_scheduled):1")));
+        .until(() ->
+            client
+                .summarize("INFO persistence")
+                .lines()
+                .noneMatch(line -> line.matches(".*(_in_progress|_scheduled):1")));
   }
 
   private void saveAndReplicate(ForkedServer server, RawClient client, String digest)

@@ -59,12 +59,10 @@ final class FullSyncMemoryTest {
 
       await()
           .atMost(TIMEOUT)
-          .until(
-              () -> {
-                assertThat(replica.summarize("LLEN old")).isEqualTo(length);
-                return Long.parseLong(master.info("sync_full"))
-                    > 1; // The first attempt has failed.
-              });
+          .until(() -> {
+            assertThat(replica.summarize("LLEN old")).isEqualTo(length);
+            return Long.parseLong(master.info("sync_full")) > 1; // The first attempt has failed.
+          });
     }
   }
 

@@ -21,11 +21,8 @@ final class NewCommandTest {
 
   private static TestEngine engine() {
     List<CommandFamily> families = new ArrayList<>(CommandFamilies.all());
-    families.add(
-        registry ->
-            registry
-                .table(NewCommandTest.class, "greedy.txt")
-                .on("greedy", NewCommandTest::greedy));
+    families.add(registry ->
+        registry.table(NewCommandTest.class, "greedy.txt").on("greedy", NewCommandTest::greedy));
     return new TestEngine(families);
   }
 

@@ -80,11 +80,10 @@ final class LoaderTest {
     byte[] file = dump.end();
 
     new RdbReader(RdbInput.of(new ByteArrayInputStream(file), file.length), engine.encodingLimits())
-        .read(
-            batch -> {
-              loader.applyBatch(batch);
-              return batch.clear();
-            });
+        .read(batch -> {
+          loader.applyBatch(batch);
+          return batch.clear();
+        });
 
     for (String field : fields) {
       Object item = aside.get(0).find(field.repeat(5_000).getBytes(UTF_8));

@@ -261,9 +261,8 @@ final class AofReplicationPositionTest {
 
   /** A full sync is followed by a rewrite, during which the files cannot be copied. */
   private static void awaitRewrite(ReplicationTestNode replica) {
-    ReplicationTestNode.until(
-        () ->
-            replica.number("aof_rewrite_scheduled") == 0
-                && replica.number("aof_rewrite_in_progress") == 0);
+    ReplicationTestNode.until(() ->
+        replica.number("aof_rewrite_scheduled") == 0
+            && replica.number("aof_rewrite_in_progress") == 0);
   }
 }

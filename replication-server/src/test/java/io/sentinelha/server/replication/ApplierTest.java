@@ -25,15 +25,14 @@ final class ApplierTest {
   @Test
   void exceptionStopsTheStreamAndCountsAsPartlyApplied() {
     List<CommandFamily> families = new ArrayList<>(CommandFamilies.all());
-    families.add(
-        registry ->
-            registry
-                .table(ApplierTest.class, "failing.txt")
-                .on(
-                    "explode",
-                    call -> {
-                      throw new IllegalStateException("half-way");
-                    }));
+    families.add(registry ->
+        registry
+            .table(ApplierTest.class, "failing.txt")
+            .on(
+                "explode",
+                call -> {
+                  throw new IllegalStateException("half-way");
+                }));
     DataEngine engine = new TestEngine(families).engine;
     ReplicationHistory history = new ReplicationHistory("a".repeat(40));
     ReplicationStream stream = new ReplicationStream(history, new ReplicationSettings());

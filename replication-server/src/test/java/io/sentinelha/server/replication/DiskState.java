@@ -110,12 +110,11 @@ final class DiskState {
     }
     Path directory = pathOf(inode).orElseThrow();
     syncedNames.keySet().removeIf(path -> parent(path).equals(directory));
-    names.forEach(
-        (path, child) -> {
-          if (parent(path).equals(directory)) {
-            syncedNames.put(path, child);
-          }
-        });
+    names.forEach((path, child) -> {
+      if (parent(path).equals(directory)) {
+        syncedNames.put(path, child);
+      }
+    });
   }
 
   private static Path parent(Path path) {
@@ -125,19 +124,17 @@ final class DiskState {
   Image after(Crash crash) {
     Map<Path, Inode> kept = crash.keepsNames ? names : syncedNames;
     SortedMap<String, String> files = new TreeMap<>();
-    kept.forEach(
-        (path, inode) -> {
-          if (parent(path).equals(ROOT) || kept.containsKey(parent(path))) {
-            String content =
-                (crash.keepsContents ? contents : syncedContents).getOrDefault(inode, "");
-            // The server tells a reboot by the kernel's boot ID, which a test cannot change.
-            files.put(
-                path + (inode.isDirectory() ? "/" : ""),
-                crash == Crash.KILL
-                    ? content
-                    : content.replace("durability process:", "durability process:earlier-"));
-          }
-        });
+    kept.forEach((path, inode) -> {
+      if (parent(path).equals(ROOT) || kept.containsKey(parent(path))) {
+        String content = (crash.keepsContents ? contents : syncedContents).getOrDefault(inode, "");
+        // The server tells a reboot by the kernel's boot ID, which a test cannot change.
+        files.put(
+            path + (inode.isDirectory() ? "/" : ""),
+            crash == Crash.KILL
+                ? content
+                : content.replace("durability process:", "durability process:earlier-"));
+      }
+    });
     return new Image(files);
   }
 }

@@ -60,12 +60,11 @@ final class FaultsTest {
     assertThat(replica.info("master_replid")).isEqualTo(ID);
     master.send("+CONTINUE\r\n" + encoded("SET n 1"));
     ReplicationTestNode.until(() -> replica.line("GET n").equals("$1\r\n1\r\n"));
-    ReplicationTestNode.until(
-        () -> {
-          try (Stream<Path> files = Files.list(folder)) {
-            return files.noneMatch(file -> file.getFileName().toString().startsWith("temp-"));
-          }
-        });
+    ReplicationTestNode.until(() -> {
+      try (Stream<Path> files = Files.list(folder)) {
+        return files.noneMatch(file -> file.getFileName().toString().startsWith("temp-"));
+      }
+    });
   }
 
   @ParameterizedTest

@@ -256,13 +256,12 @@ final class HandshakeTest {
     replica.send("REPLCONF ip-address replica.example listening-port 7001");
     replica.line();
     replica.fullSync();
-    TestServer.eventually(
-        () -> {
-          replica.send("REPLCONF ACK 0"); // Repeated, because the lag counts from the last ACK.
-          return server
-              .info("slave0")
-              .equals("ip=replica.example,port=7000,state=online,offset=0,lag=0");
-        });
+    TestServer.eventually(() -> {
+      replica.send("REPLCONF ACK 0"); // Repeated, because the lag counts from the last ACK.
+      return server
+          .info("slave0")
+          .equals("ip=replica.example,port=7000,state=online,offset=0,lag=0");
+    });
     String role = String.join(" ", server.line("ROLE").split("\r\n", -1));
     assertThat(role).isEqualTo("*3 $6 master :0 *1 *3 $15 replica.example $4 7000 $1 0 ");
     assertThat(server.line("CLIENT LIST TYPE replica"))

@@ -76,10 +76,9 @@ final class HostileReplicaTest {
       }
       RealMasterTest.assertSame(master, good);
       frozen.signal("CONT");
-      ReplicationTestNode.until(
-          () ->
-              master.info("slave1").contains("state=online")
-                  && client.call("DEBUG", "DIGEST").trim().equals(master.digest()));
+      ReplicationTestNode.until(() ->
+          master.info("slave1").contains("state=online")
+              && client.call("DEBUG", "DIGEST").trim().equals(master.digest()));
     }
   }
 }

@@ -336,15 +336,14 @@ final class LostWritesTest {
     master = ReplicationTestNode.bundled(port, folder.resolve("one"), slow.split(" "));
 
     AtomicLong stillLoadingAt = new AtomicLong(System.nanoTime());
-    ReplicationTestNode.until(
-        () -> {
-          long asked = System.nanoTime();
-          String reply = master.line("SET k w");
-          if (reply.startsWith("-LOADING")) {
-            stillLoadingAt.set(asked);
-          }
-          return reply.equals("+OK\r\n");
-        });
+    ReplicationTestNode.until(() -> {
+      long asked = System.nanoTime();
+      String reply = master.line("SET k w");
+      if (reply.startsWith("-LOADING")) {
+        stillLoadingAt.set(asked);
+      }
+      return reply.equals("+OK\r\n");
+    });
 
     assertThat(Duration.ofNanos(System.nanoTime() - stillLoadingAt.get()))
         .isGreaterThan(Duration.ofSeconds(2));

@@ -89,10 +89,9 @@ final class RealMasterTest {
         replica.line("SET old 1");
         master.line("SET k v");
         replica.follow(master).caughtUpWith(master);
-        ReplicationTestNode.until(
-            () ->
-                replica.info("aof_rewrite_in_progress").equals("0")
-                    && replica.info("aof_rewrite_scheduled").equals("0"));
+        ReplicationTestNode.until(() ->
+            replica.info("aof_rewrite_in_progress").equals("0")
+                && replica.info("aof_rewrite_scheduled").equals("0"));
         master.line("SET after 1");
         assertSame(master, replica);
       }

@@ -40,10 +40,9 @@ final class ReplicatedCommandChecksTest {
   /** Enables the AOF and waits for its initial rewrite. */
   private void append() throws Exception {
     assertThat(replica.line("CONFIG SET appendonly yes")).isEqualTo("+OK\r\n");
-    ReplicationTestNode.until(
-        () ->
-            replica.info("aof_rewrite_in_progress").equals("0")
-                && replica.info("aof_rewrite_scheduled").equals("0"));
+    ReplicationTestNode.until(() ->
+        replica.info("aof_rewrite_in_progress").equals("0")
+            && replica.info("aof_rewrite_scheduled").equals("0"));
   }
 
   @ParameterizedTest

@@ -132,11 +132,10 @@ public final class ReplicationTestNode implements AutoCloseable {
 
   /** Waits until this replica has caught up with the master. */
   public void caughtUpWith(ReplicationTestNode master) {
-    until(
-        () ->
-            info("master_link_status").equals("up")
-                && info("master_replid").equals(master.info("master_replid"))
-                && number("master_repl_offset") >= master.number("master_repl_offset"));
+    until(() ->
+        info("master_link_status").equals("up")
+            && info("master_replid").equals(master.info("master_replid"))
+            && number("master_repl_offset") >= master.number("master_repl_offset"));
   }
 
   public static void until(Callable<Boolean> condition) {

@@ -72,11 +72,10 @@ final class WaitTest {
       server.line("discard");
       assertThat(server.info("min_slaves_good_slaves")).isEqualTo("0");
       replica.fullSync();
-      TestServer.eventually(
-          () -> {
-            replica.send("REPLCONF ACK 0"); // Repeated, because the allowed lag is one second.
-            return server.line("set k v").equals("+OK\r\n");
-          });
+      TestServer.eventually(() -> {
+        replica.send("REPLCONF ACK 0"); // Repeated, because the allowed lag is one second.
+        return server.line("set k v").equals("+OK\r\n");
+      });
       TestServer.eventually(() -> server.line("set k v").equals(refusal));
       assertThat(server.info("slave0")).as("it is there all the same").contains("online");
     }

@@ -15,11 +15,10 @@ final class ScriptCacheTest {
 
   private final List<String> compilations = new ArrayList<>();
   private final ScriptCache cache =
-      new ScriptCache(
-          (sha, source) -> {
-            compilations.add(sha);
-            return new CompiledScript(sha, arguments -> LuaValues.results(), Set.of(), false);
-          });
+      new ScriptCache((sha, source) -> {
+        compilations.add(sha);
+        return new CompiledScript(sha, arguments -> LuaValues.results(), Set.of(), false);
+      });
 
   private void evaluateOthers(long bytes, Runnable afterEach) {
     for (int i = 0; i <= bytes / PADDING.length(); i++) {

@@ -56,16 +56,16 @@ final class ScriptRepliesTest {
       delimiter = '|',
       textBlock =
           """
-      return ("x"):rep(2^31)                                        | not enough memory
-      return assert(loadstring("return " .. ("("):rep(1e5)))        | too many syntax levels
-      return assert(loadstring("return 1" .. ("+1"):rep(1e5)))      | too many syntax levels
-      return assert(loadstring(("return " .. ("("):rep(90) .. 1 .. (("+1"):rep(700) .. ")"):rep(90)))) | too many syntax levels
-      loadstring("local function f() return " .. ("("):rep(20) .. "f()" .. (("+1"):rep(700) .. ")"):rep(20) .. " end f()")() | stack overflow
-      return ("a"):match(("a?"):rep(1e5))                           | pattern too complex
-      return cmsgpack.unpack(string.char(145):rep(1e5))             | nested too deeply
-      local function f() table.sort({1, 2}, f) end f()              | stack overflow
-      return tostring(setmetatable({}, {__tostring = tostring}))    | stack overflow
-      """)
+          return ("x"):rep(2^31)                                        | not enough memory
+          return assert(loadstring("return " .. ("("):rep(1e5)))        | too many syntax levels
+          return assert(loadstring("return 1" .. ("+1"):rep(1e5)))      | too many syntax levels
+          return assert(loadstring(("return " .. ("("):rep(90) .. 1 .. (("+1"):rep(700) .. ")"):rep(90)))) | too many syntax levels
+          loadstring("local function f() return " .. ("("):rep(20) .. "f()" .. (("+1"):rep(700) .. ")"):rep(20) .. " end f()")() | stack overflow
+          return ("a"):match(("a?"):rep(1e5))                           | pattern too complex
+          return cmsgpack.unpack(string.char(145):rep(1e5))             | nested too deeply
+          local function f() table.sort({1, 2}, f) end f()              | stack overflow
+          return tostring(setmetatable({}, {__tostring = tostring}))    | stack overflow
+          """)
   void resourceExhaustionIsAScriptError(String script, String error) throws IOException {
     assertThat(ours.call("EVAL", script, "0")).startsWith("-ERR").contains(error);
     assertThat(ours.call("EVAL", "return 1", "0")).isEqualTo(":1\r\n");

@@ -60,10 +60,8 @@ public final class AclCommands {
       return;
     }
     DeferredReply later = call.defer();
-    store.save(
-        failure ->
-            later.complete(
-                reply -> failure.ifPresentOrElse(reply::error, () -> answer.accept(reply))));
+    store.save(failure ->
+        later.complete(reply -> failure.ifPresentOrElse(reply::error, () -> answer.accept(reply))));
   }
 
   private static void texts(CommandCall call, List<String> all) {

@@ -73,10 +73,9 @@ public final class TextSetting extends Setting {
             Stream.concat(all.stream(), newer.stream())
                 .filter(text::equalsIgnoreCase)
                 .findFirst()
-                .orElseThrow(
-                    () ->
-                        new IllegalArgumentException(
-                            "argument(s) must be one of the following: " + String.join(", ", all))),
+                .orElseThrow(() ->
+                    new IllegalArgumentException(
+                        "argument(s) must be one of the following: " + String.join(", ", all))),
         Form.WORD);
   }
 

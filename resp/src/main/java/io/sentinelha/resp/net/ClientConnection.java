@@ -299,12 +299,11 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Tra
     if (!server.settings().readsAhead) {
       channel.config().setAutoRead(false);
     }
-    output.whenSent(
-        () -> {
-          congested = false;
-          readIfAllowed();
-          resume();
-        });
+    output.whenSent(() -> {
+      congested = false;
+      readIfAllowed();
+      resume();
+    });
   }
 
   private static void heartbeat(ServerClient from) {

@@ -31,11 +31,10 @@ public final class IncomingTls {
     handler.setHandshakeTimeoutMillis(0);
     // After the handshake, BoringSSL consumes incomplete records too, so no copy is needed.
     boolean isNative = handler.engine() instanceof ReferenceCountedOpenSslEngine;
-    handler.setCumulator(
-        (allocator, rest, received) ->
-            isNative && !rest.isReadable() && handler.handshakeFuture().isSuccess()
-                ? replace(rest, received)
-                : cumulate(rest, received));
+    handler.setCumulator((allocator, rest, received) ->
+        isNative && !rest.isReadable() && handler.handshakeFuture().isSuccess()
+            ? replace(rest, received)
+            : cumulate(rest, received));
     if (isNative && channel instanceof EpollSocketChannel socket) {
       handler.handshakeFuture().addListener(done -> acknowledgeNow(socket));
     }

@@ -72,9 +72,8 @@ public final class TcpListeners {
     boolean mayBeOwn =
         !EventLoops.usesEpoll(group)
             && open.stream()
-                .anyMatch(
-                    own ->
-                        ((InetSocketAddress) own.localAddress()).getAddress().isAnyLocalAddress());
+                .anyMatch(own ->
+                    ((InetSocketAddress) own.localAddress()).getAddress().isAnyLocalAddress());
     if (!address.isOptional() || (isInUse(failure) && !mayBeOwn)) {
       throw new ListenException(address.host(), port, reason(failure), failure);
     }

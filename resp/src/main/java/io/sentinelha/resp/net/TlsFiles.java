@@ -320,12 +320,11 @@ public final class TlsFiles {
   /** The configured files, by directive. */
   private Map<String, Path> files() {
     Map<String, Path> files = new LinkedHashMap<>();
-    values.forEach(
-        (name, value) -> {
-          if (name.endsWith("-file") && !value.isEmpty()) {
-            files.put(name, Path.of(value));
-          }
-        });
+    values.forEach((name, value) -> {
+      if (name.endsWith("-file") && !value.isEmpty()) {
+        files.put(name, Path.of(value));
+      }
+    });
     return files;
   }
 

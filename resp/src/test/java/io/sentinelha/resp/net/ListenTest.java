@@ -53,13 +53,12 @@ final class ListenTest {
     try (SocketTestServer server = new SocketTestServer();
         RawClient busy = server.client()) {
       busy.send("hold");
-      server.whileHeld(
-          () -> {
-            for (int i = 0; i < 100; i++) {
-              waiting.add(server.client());
-            }
-            busy.send("hold");
-          });
+      server.whileHeld(() -> {
+        for (int i = 0; i < 100; i++) {
+          waiting.add(server.client());
+        }
+        busy.send("hold");
+      });
       server.whileHeld(() -> busy.send("client", "list"));
 
       String list = busy.expect("+OK\r\n+OK\r\n").receive();

@@ -151,12 +151,11 @@ final class TlsProvidersTest {
       files.toClient(builder);
       builder.ciphers(List.of(suite)).protocols(suite.contains("_WITH_") ? "TLSv1.2" : "TLSv1.3");
       SslContext client = builder.build();
-      served.forEach(
-          (server, suites) -> {
-            if (connect(server, client, -1).isEstablished()) {
-              suites.add(suite);
-            }
-          });
+      served.forEach((server, suites) -> {
+        if (connect(server, client, -1).isEstablished()) {
+          suites.add(suite);
+        }
+      });
     }
 
     assertThat(served.get(jdk)).isNotEmpty().isEqualTo(served.get(boringSsl));
@@ -210,11 +209,10 @@ final class TlsProvidersTest {
     IntSupplier references = connectToUnreferencedContext();
     await()
         .atMost(Duration.ofMinutes(1))
-        .until(
-            () -> {
-              System.gc();
-              return references.getAsInt() == 1;
-            });
+        .until(() -> {
+          System.gc();
+          return references.getAsInt() == 1;
+        });
 
     closeConnections();
 

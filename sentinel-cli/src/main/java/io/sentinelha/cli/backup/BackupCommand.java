@@ -133,18 +133,16 @@ public final class BackupCommand extends ClientCommand {
     result
         .version()
         .flatMap(worth::whyUnloadable)
-        .ifPresent(
-            why ->
-                err()
-                    .println(
-                        "warning: this backup cannot be restored yet: "
-                            + why
-                            + ". For one that can, add --from with that node"));
+        .ifPresent(why ->
+            err()
+                .println(
+                    "warning: this backup cannot be restored yet: "
+                        + why
+                        + ". For one that can, add --from with that node"));
     report(name, source, file, result);
     Path made = Path.of(file);
-    series.ifPresent(
-        directory ->
-            directory.keep(keep.orElseThrow(), made, old -> whyKeep(old, made, worth), err()));
+    series.ifPresent(directory ->
+        directory.keep(keep.orElseThrow(), made, old -> whyKeep(old, made, worth), err()));
     return 0;
   }
 

@@ -36,11 +36,10 @@ record BackupWorth(Map<Endpoint, NodeFacts> nodes) {
   /** Names a node that cannot load this version, with its release. */
   Optional<String> whyUnloadable(RdbVersion version) {
     return nodes.entrySet().stream()
-        .flatMap(
-            node ->
-                RdbCompatibility.tooOld(node.getValue(), version.number(), OptionalInt.empty())
-                    .map(release -> node.getKey() + " runs " + release)
-                    .stream())
+        .flatMap(node ->
+            RdbCompatibility.tooOld(node.getValue(), version.number(), OptionalInt.empty())
+                .map(release -> node.getKey() + " runs " + release)
+                .stream())
         .map(node -> "%s, which cannot load RDB version %d".formatted(node, version.number()))
         .findFirst();
   }

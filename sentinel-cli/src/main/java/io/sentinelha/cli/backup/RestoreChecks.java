@@ -108,11 +108,10 @@ final class RestoreChecks {
   private void format(SurveyedNode node) throws IOException {
     RdbVersion version = contents.file().version();
     node.tooOldFor(version)
-        .ifPresent(
-            release ->
-                obstacles.add(
-                    "%s runs %s, which cannot load RDB version %d. Use the server that wrote the file, or a later release of it"
-                        .formatted(node.connection().address(), release, version.number())));
+        .ifPresent(release ->
+            obstacles.add(
+                "%s runs %s, which cannot load RDB version %d. Use the server that wrote the file, or a later release of it"
+                    .formatted(node.connection().address(), release, version.number())));
   }
 
   private void commands(SurveyedNode node) throws IOException {
@@ -137,11 +136,10 @@ final class RestoreChecks {
     contents.databases().stream()
         .filter(number -> number >= node.limit("databases"))
         .max(Long::compare)
-        .ifPresent(
-            number ->
-                obstacles.add(
-                    "%s has no database %d. Raise 'databases' in its configuration file, or choose one with --db"
-                        .formatted(address, number)));
+        .ifPresent(number ->
+            obstacles.add(
+                "%s has no database %d. Raise 'databases' in its configuration file, or choose one with --db"
+                    .formatted(address, number)));
     limit(node, "proto-max-bulk-len", requests.longestValue());
     limit(node, "client-query-buffer-limit", requests.longestArgument());
   }
@@ -149,11 +147,10 @@ final class RestoreChecks {
   private void limit(SurveyedNode node, String setting, Optional<LargestRequests.Request> largest) {
     largest
         .filter(request -> request.bytes() > node.limit(setting))
-        .ifPresent(
-            request ->
-                obstacles.add(
-                    "%s, more than %s on %s. Raise that setting"
-                        .formatted(describe(request), setting, node.connection().address())));
+        .ifPresent(request ->
+            obstacles.add(
+                "%s, more than %s on %s. Raise that setting"
+                    .formatted(describe(request), setting, node.connection().address())));
   }
 
   private static String describe(LargestRequests.Request request) {
@@ -166,12 +163,11 @@ final class RestoreChecks {
     requests
         .longestArgument()
         .filter(request -> request.bytes() > scope.sizes().replicaBuffer())
-        .ifPresent(
-            request ->
-                unlessForced.add(
-                    describe(request)
-                        + " in one request, more than client-output-buffer-limit allows a replica."
-                        + " Raise that setting, or add --force to accept a full sync"));
+        .ifPresent(request ->
+            unlessForced.add(
+                describe(request)
+                    + " in one request, more than client-output-buffer-limit allows a replica."
+                    + " Raise that setting, or add --force to accept a full sync"));
     Optional<LargestRequests.Request> largest = requests.mostWork();
     if (largest.isEmpty() || largest.get().bytes() <= SLOW_VALUE_BYTES) {
       return;

@@ -86,11 +86,10 @@ public final class CheckConfigCommand implements Callable<Integer> {
     // A pipe can be read only once, and the supervisor's reader explains unreadable files.
     Optional<List<String>> lines = peek();
     ConfigFileType detected =
-        type.orElseGet(
-            () ->
-                lines
-                    .map(all -> ConfigFileType.detect(Path.of(file), all))
-                    .orElse(ConfigFileType.SENTINEL));
+        type.orElseGet(() ->
+            lines
+                .map(all -> ConfigFileType.detect(Path.of(file), all))
+                .orElse(ConfigFileType.SENTINEL));
     boolean isEmpty =
         lines.filter(all -> all.stream().allMatch(ConfigLines::isBlankOrComment)).isPresent();
     return switch (detected) {

@@ -25,10 +25,9 @@ enum ConfigFileType {
     List<String> directives =
         lines.stream()
             .filter(line -> !ConfigLines.isBlankOrComment(line))
-            .map(
-                line ->
-                    ConfigLint.visiblePart(ConfigTokens.toAnyText(line).strip().split("\\s", 2)[0])
-                        .toLowerCase(Locale.ROOT))
+            .map(line ->
+                ConfigLint.visiblePart(ConfigTokens.toAnyText(line).strip().split("\\s", 2)[0])
+                    .toLowerCase(Locale.ROOT))
             .toList();
     if (!directives.contains("sentinel")
         && (directives.contains("master")

@@ -102,21 +102,20 @@ final class IncludeChecks implements StatementReader.Listener {
 
   private void reportOverrides(String file) {
     List<String> onlyIncluded = new ArrayList<>();
-    included.forEach(
-        (directive, place) -> {
-          if (directive.equals("replicaof")) {
-            notes.add(
-                "warning: "
-                    + place
-                    + ": this line undoes a promotion when Redis or Valkey restarts. Move it to the main file");
-          } else if (inMain.containsKey(directive)) {
-            notes.add(
-                "warning: %s: %s overrides %s, so a restart undoes a saved change. Remove one of the lines"
-                    .formatted(place, directive, inMain.get(directive)));
-          } else {
-            onlyIncluded.add(directive);
-          }
-        });
+    included.forEach((directive, place) -> {
+      if (directive.equals("replicaof")) {
+        notes.add(
+            "warning: "
+                + place
+                + ": this line undoes a promotion when Redis or Valkey restarts. Move it to the main file");
+      } else if (inMain.containsKey(directive)) {
+        notes.add(
+            "warning: %s: %s overrides %s, so a restart undoes a saved change. Remove one of the lines"
+                .formatted(place, directive, inMain.get(directive)));
+      } else {
+        onlyIncluded.add(directive);
+      }
+    });
     if (!onlyIncluded.isEmpty()) {
       notes.add(
           "note: %s: only included files set %s, so a restart undoes a change of these to their defaults"

@@ -134,11 +134,10 @@ public sealed class Connection implements AutoCloseable permits NodeConnection {
 
   public static List<String> texts(RespValue array) {
     return RespClient.elements(array).stream()
-        .map(
-            item ->
-                item instanceof RespValue.Bulk bulk
-                    ? ByteText.of(bulk.bytes().toArray())
-                    : RespClient.text(item))
+        .map(item ->
+            item instanceof RespValue.Bulk bulk
+                ? ByteText.of(bulk.bytes().toArray())
+                : RespClient.text(item))
         .toList();
   }
 

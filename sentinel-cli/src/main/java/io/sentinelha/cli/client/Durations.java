@@ -48,9 +48,8 @@ public final class Durations {
         String text = String.join("", option.originalStringValues());
         if (converter instanceof WithUnit unit && text.matches(BARE_NUMBER)) {
           doubt(Long.parseLong(text), unit.millis())
-              .ifPresent(
-                  doubt ->
-                      command.getErr().println("warning: " + option.longestName() + " " + doubt));
+              .ifPresent(doubt ->
+                  command.getErr().println("warning: " + option.longestName() + " " + doubt));
         }
       }
     }
@@ -129,10 +128,9 @@ public final class Durations {
       return parse(text, MILLISECOND)
           .filter(millis -> millis <= Integer.MAX_VALUE)
           .map(Long::intValue)
-          .orElseThrow(
-              () ->
-                  new TypeConversionException(
-                      "must be milliseconds or a duration such as 5s: got '" + text + "'"));
+          .orElseThrow(() ->
+              new TypeConversionException(
+                  "must be milliseconds or a duration such as 5s: got '" + text + "'"));
     }
   }
 }

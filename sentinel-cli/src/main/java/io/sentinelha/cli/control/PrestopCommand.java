@@ -94,12 +94,11 @@ public final class PrestopCommand extends ClientCommand {
       ResultPrinter.json(
           out(), "Prestop", Map.of("node", node, "switched", led, "obstacles", obstacles));
     }
-    obstacles.forEach(
-        (name, why) ->
-            err()
-                .println(
-                    TextValidator.visible(
-                        "stopping " + node + " may stop the writes of " + name + ": " + why)));
+    obstacles.forEach((name, why) ->
+        err()
+            .println(
+                TextValidator.visible(
+                    "stopping " + node + " may stop the writes of " + name + ": " + why)));
     for (String name : withoutSpareReplica) {
       warn(
           "%s has no spare replica, so it refuses writes while %s is stopped"

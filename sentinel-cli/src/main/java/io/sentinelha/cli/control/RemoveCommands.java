@@ -71,9 +71,8 @@ public final class RemoveCommands {
     public Integer call() {
       String name = master.get();
       Optional<Endpoint> member =
-          node.map(
-              text ->
-                  Endpoint.parse(text).orElseThrow(() -> usageError("--node must be HOST:PORT")));
+          node.map(text ->
+              Endpoint.parse(text).orElseThrow(() -> usageError("--node must be HOST:PORT")));
       Map<String, SupervisorClient> owners = new LinkedHashMap<>();
       try {
         requireGroup(target, name, member);

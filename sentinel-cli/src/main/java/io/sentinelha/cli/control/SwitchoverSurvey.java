@@ -95,13 +95,12 @@ record SwitchoverSurvey(GroupStatus group, List<Precheck.Item> checks, Set<Endpo
     List<Objection> found = new ArrayList<>();
     for (ReportedFinding finding : group.findings()) {
       Endpoint.parse(finding.subject())
-          .flatMap(
-              replica ->
-                  SwitchoverObjections.ofReplica(
-                      finding.code(),
-                      replica,
-                      finding.json().path("text").asText(),
-                      remedies.apply(finding.json()).toString()))
+          .flatMap(replica ->
+              SwitchoverObjections.ofReplica(
+                  finding.code(),
+                  replica,
+                  finding.json().path("text").asText(),
+                  remedies.apply(finding.json()).toString()))
           .ifPresent(found::add);
     }
     return found;

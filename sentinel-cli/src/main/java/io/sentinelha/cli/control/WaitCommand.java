@@ -61,10 +61,9 @@ public final class WaitCommand extends ClientCommand {
   public Integer call() {
     String name = master.get();
     Optional<NodeName> named =
-        node.map(
-            text ->
-                NodeName.parse(text)
-                    .orElseThrow(() -> usageError("--node must be HOST:PORT: got '" + text + "'")));
+        node.map(text ->
+            NodeName.parse(text)
+                .orElseThrow(() -> usageError("--node must be HOST:PORT: got '" + text + "'")));
     StopWait wait = new StopWait(target, timeout, err());
     StopWait.Verdict verdict =
         wait.until(
@@ -107,13 +106,12 @@ public final class WaitCommand extends ClientCommand {
   private String find(NodeName named, String name) {
     return named
         .in(target.group(name))
-        .orElseThrow(
-            () ->
-                new CommandFailedException(
-                    TextValidator.visible(
-                        node.orElse("")
-                            + " is no node of "
-                            + name
-                            + "; 'sentinel status' lists them")));
+        .orElseThrow(() ->
+            new CommandFailedException(
+                TextValidator.visible(
+                    node.orElse("")
+                        + " is no node of "
+                        + name
+                        + "; 'sentinel status' lists them")));
   }
 }

@@ -87,12 +87,11 @@ public final class ServerCommand implements Callable<Integer> {
 
       SystemdNotifier systemd =
           SystemdNotifier.of(parse(config.word("supervised").orElse("no"), Supervision.NO));
-      server.whenLoaded(
-          () -> {
-            log.info("Ready to accept connections");
-            systemd.ready("Ready to accept connections");
-            warmUp.start();
-          });
+      server.whenLoaded(() -> {
+        log.info("Ready to accept connections");
+        systemd.ready("Ready to accept connections");
+        warmUp.start();
+      });
       end.await();
       systemd.stopping();
     }

@@ -148,10 +148,9 @@ public final class InitCommand implements Callable<Integer> {
     List<Host> missing =
         plan.hosts().stream()
             .filter(host -> changesAll || options.hosts().contains(host))
-            .filter(
-                host ->
-                    saved.filter(earlier -> earlier.hosts().contains(host)).isEmpty()
-                        || !Files.exists(directory.machine(host).resolve(MachineFiles.SCRIPT)))
+            .filter(host ->
+                saved.filter(earlier -> earlier.hosts().contains(host)).isEmpty()
+                    || !Files.exists(directory.machine(host).resolve(MachineFiles.SCRIPT)))
             .toList();
     AuthorityReplacement authority = new AuthorityReplacement(plan, directory);
     boolean hasAuthority = saved.isPresent() && plan.tls();

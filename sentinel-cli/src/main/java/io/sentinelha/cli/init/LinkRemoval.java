@@ -25,11 +25,10 @@ public final class LinkRemoval {
     this.plan =
         (Files.exists(directory.profile()) ? directory.readPlan() : Optional.<GroupPlan>empty())
             .filter(saved -> saved.name().equals(name))
-            .orElseThrow(
-                () ->
-                    new CommandFailedException(
-                        "nothing was changed: %s is not the directory that 'sentinel init' wrote for %s"
-                            .formatted(root, name)));
+            .orElseThrow(() ->
+                new CommandFailedException(
+                    "nothing was changed: %s is not the directory that 'sentinel init' wrote for %s"
+                        .formatted(root, name)));
     if (plan.hosts().stream().map(Host::text).noneMatch(supervisors::contains)) {
       throw new CommandFailedException(
           "nothing was changed: %s is the directory of another group. It has none of this group's machines (%s). Correct --directory or the profile, or omit --directory"

@@ -58,11 +58,10 @@ record GroupStatusReplies(
             .map(GroupStatus.Peer::address)
             .distinct()
             .sorted()
-            .map(
-                address ->
-                    CompletableFuture.supplyAsync(
-                        () -> fetch(first, address, master, own, silent).map(selection),
-                        work -> new Thread(work, "ask").start()))
+            .map(address ->
+                CompletableFuture.supplyAsync(
+                    () -> fetch(first, address, master, own, silent).map(selection),
+                    work -> new Thread(work, "ask").start()))
             .toList();
     return new GroupStatusReplies(
         Stream.concat(Stream.of(own), asked.stream().flatMap(answer -> answer.join().stream()))

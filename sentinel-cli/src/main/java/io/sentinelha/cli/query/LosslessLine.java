@@ -61,10 +61,9 @@ final class LosslessLine {
         reports.stream().filter(report -> !report.health().lossless().isEmpty()).toList();
     List<String> unverified = new ArrayList<>();
     verdicts.get(0).findings().stream()
-        .filter(
-            finding ->
-                LosslessState.isLeftOpenBy(finding.code(), finding.isNote())
-                    && !isVerified(finding, reports))
+        .filter(finding ->
+            LosslessState.isLeftOpenBy(finding.code(), finding.isNote())
+                && !isVerified(finding, reports))
         .map(ReportedFinding::subject)
         .sorted()
         .forEach(unverified::add);
@@ -82,12 +81,10 @@ final class LosslessLine {
     return note.is(FindingCode.LOSSLESS_UNVERIFIED)
         && reports.stream()
             .filter(report -> !report.health().lossless().isEmpty())
-            .anyMatch(
-                report ->
-                    report.findings().stream()
-                        .noneMatch(
-                            other ->
-                                other.is(FindingCode.LOSSLESS_UNVERIFIED)
-                                    && other.subject().equals(note.subject())));
+            .anyMatch(report ->
+                report.findings().stream()
+                    .noneMatch(other ->
+                        other.is(FindingCode.LOSSLESS_UNVERIFIED)
+                            && other.subject().equals(note.subject())));
   }
 }

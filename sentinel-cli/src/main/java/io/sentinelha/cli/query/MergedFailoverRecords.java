@@ -128,11 +128,10 @@ record MergedFailoverRecords(
         .map(w -> w.account().leader())
         .filter(id -> !id.isEmpty())
         .findFirst()
-        .or(
-            () ->
-                candidates.stream()
-                    .filter(id -> Collections.frequency(candidates, id) >= needed)
-                    .findFirst());
+        .or(() ->
+            candidates.stream()
+                .filter(id -> Collections.frequency(candidates, id) >= needed)
+                .findFirst());
   }
 
   /** Returns a replica that became a master although no supervisor saw the attempt succeed. */

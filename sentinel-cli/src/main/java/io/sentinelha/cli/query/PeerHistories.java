@@ -21,16 +21,14 @@ import java.util.stream.Stream;
 final class PeerHistories {
 
   private static final Comparator<Map<String, String>> BEST_INFORMED_FIRST =
-      Comparator.comparingInt(
-          entry -> {
-            int rank = MergedFailoverRecords.ROLES.indexOf(entry.getOrDefault("standing", ""));
-            return rank < 0 ? Integer.MAX_VALUE : rank;
-          });
+      Comparator.comparingInt(entry -> {
+        int rank = MergedFailoverRecords.ROLES.indexOf(entry.getOrDefault("standing", ""));
+        return rank < 0 ? Integer.MAX_VALUE : rank;
+      });
 
   private static final Comparator<Map<String, String>> BY_KNOWN_LOSS =
-      Comparator.comparingInt(
-              (Map<String, String> entry) ->
-                  LossFormatter.CERTAINTIES.indexOf(entry.getOrDefault("loss", "")))
+      Comparator.comparingInt((Map<String, String> entry) ->
+              LossFormatter.CERTAINTIES.indexOf(entry.getOrDefault("loss", "")))
           .thenComparingLong(entry -> number(entry.getOrDefault("lost-bytes-at-least", "")));
 
   private PeerHistories() {}
@@ -42,28 +40,24 @@ final class PeerHistories {
       SupervisorClient target, Map<String, List<Map<String, String>>> own, int count) {
     Map<String, List<String>> namesByPeer = new TreeMap<>();
     Map<String, SupervisorClient> peers = new HashMap<>();
-    own.forEach(
-        (name, entries) -> {
-          for (SupervisorClient peer :
-              entries.isEmpty() ? List.<SupervisorClient>of() : peersOf(target, name)) {
-            peers.put(peer.address(), peer);
-            namesByPeer.computeIfAbsent(peer.address(), any -> new ArrayList<>()).add(name);
-          }
-        });
+    own.forEach((name, entries) -> {
+      for (SupervisorClient peer :
+          entries.isEmpty() ? List.<SupervisorClient>of() : peersOf(target, name)) {
+        peers.put(peer.address(), peer);
+        namesByPeer.computeIfAbsent(peer.address(), any -> new ArrayList<>()).add(name);
+      }
+    });
     Map<String, List<Map<String, String>>> byId = new HashMap<>();
-    peers.forEach(
-        (address, peer) ->
-            fetch(peer, namesByPeer.getOrDefault(address, List.of()), count)
-                .forEach(
-                    entry ->
-                        byId.computeIfAbsent(entry.getOrDefault("id", ""), any -> new ArrayList<>())
-                            .add(entry)));
+    peers.forEach((address, peer) ->
+        fetch(peer, namesByPeer.getOrDefault(address, List.of()), count)
+            .forEach(entry ->
+                byId.computeIfAbsent(entry.getOrDefault("id", ""), any -> new ArrayList<>())
+                    .add(entry)));
     return own.values().stream()
-        .map(
-            entries ->
-                entries.stream()
-                    .map(e -> merge(e, byId.getOrDefault(e.getOrDefault("id", ""), List.of())))
-                    .toList())
+        .map(entries ->
+            entries.stream()
+                .map(e -> merge(e, byId.getOrDefault(e.getOrDefault("id", ""), List.of())))
+                .toList())
         .toList();
   }
 
@@ -77,12 +71,11 @@ final class PeerHistories {
             .toList();
     Map<String, String> merged = new LinkedHashMap<>(own);
     Map<String, String> best = Collections.min(all, BEST_INFORMED_FIRST);
-    best.forEach(
-        (field, value) -> {
-          if (field.equals("began") || (field.endsWith("-ms") && !value.isEmpty())) {
-            merged.put(field, value);
-          }
-        });
+    best.forEach((field, value) -> {
+      if (field.equals("began") || (field.endsWith("-ms") && !value.isEmpty())) {
+        merged.put(field, value);
+      }
+    });
     // Only the leader records what its choice means for the writes.
     if ("".equals(own.get("reason")) && Objects.equals(best.get("outcome"), own.get("outcome"))) {
       merged.put("reason", best.getOrDefault("reason", ""));

@@ -55,13 +55,12 @@ record StatusFormatter(PrintWriter out, boolean hasColours, Terminal terminal) {
       remedy(problem.remedy());
     }
     counts.values().removeIf(count -> count <= MAX_PER_CODE);
-    counts.forEach(
-        (code, count) ->
-            ResultPrinter.line(
-                out,
-                "... and %s more of the kind %s; --json has all",
-                count - MAX_PER_CODE,
-                TextValidator.visible(code)));
+    counts.forEach((code, count) ->
+        ResultPrinter.line(
+            out,
+            "... and %s more of the kind %s; --json has all",
+            count - MAX_PER_CODE,
+            TextValidator.visible(code)));
   }
 
   private String label(DiagnosticFinding problem) {

@@ -109,10 +109,9 @@ public final class WhatIfCommand extends ClientCommand {
       print(text, forecast);
       List<DiagnosticFinding> losses =
           findings.stream()
-              .filter(
-                  f ->
-                      f.master().equals(text(forecast, "name"))
-                          && RedisSentinelLosses.includes(f.finding().code()))
+              .filter(f ->
+                  f.master().equals(text(forecast, "name"))
+                      && RedisSentinelLosses.includes(f.finding().code()))
               .toList();
       if (!losses.isEmpty()) {
         text.println("  losses that Redis Sentinel allows in this group:");

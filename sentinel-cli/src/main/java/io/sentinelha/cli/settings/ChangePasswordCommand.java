@@ -149,11 +149,10 @@ public final class ChangePasswordCommand extends GroupChangeCommand {
     }
     change
         .withoutCommonPassword()
-        .ifPresent(
-            two ->
-                refuse(
-                    "'%s' has different passwords on %s. If that is a mistake, make them equal first; 'sentinel copy-config' does it for data nodes"
-                        .formatted(user, addresses(two))));
+        .ifPresent(two ->
+            refuse(
+                "'%s' has different passwords on %s. If that is a mistake, make them equal first; 'sentinel copy-config' does it for data nodes"
+                    .formatted(user, addresses(two))));
     OperatorLogin own = OperatorLogin.of(target, newLogin(), sides, nodes.get(0), change.isFirst());
     behind =
         new OtherMasters(target, user, sharedHashes(change, own), change.hash())
@@ -197,11 +196,10 @@ public final class ChangePasswordCommand extends GroupChangeCommand {
     }
     sides
         .ambiguity()
-        .ifPresent(
-            what ->
-                refuse(
-                    "'%s' has %s. Choose one with --only servers or --only supervisors"
-                        .formatted(user, what)));
+        .ifPresent(what ->
+            refuse(
+                "'%s' has %s. Choose one with --only servers or --only supervisors"
+                    .formatted(user, what)));
     return sides;
   }
 
@@ -330,10 +328,9 @@ public final class ChangePasswordCommand extends GroupChangeCommand {
   private String firstRuns() {
     String side = only.map(one -> " --only " + one.name().toLowerCase(Locale.ROOT)).orElse("");
     return behind.stream()
-        .map(
-            name ->
-                "'sentinel change-password %s %s%s'"
-                    .formatted(RemedyCommands.quote(name), RemedyCommands.quote(user), side))
+        .map(name ->
+            "'sentinel change-password %s %s%s'"
+                .formatted(RemedyCommands.quote(name), RemedyCommands.quote(user), side))
         .collect(joining(" and "));
   }
 

@@ -98,14 +98,13 @@ final class ChangeReport {
 
   List<Map<String, String>> items() {
     List<Map<String, String>> items = new ArrayList<>();
-    rows.forEach(
-        (node, row) -> {
-          Map<String, String> item = new LinkedHashMap<>();
-          item.put("node", node.toString());
-          item.put("result", row.result().label);
-          item.put("detail", row.detail());
-          items.add(item);
-        });
+    rows.forEach((node, row) -> {
+      Map<String, String> item = new LinkedHashMap<>();
+      item.put("node", node.toString());
+      item.put("result", row.result().label);
+      item.put("detail", row.detail());
+      items.add(item);
+    });
     return items;
   }
 

@@ -99,17 +99,15 @@ public final class CopyConfigCommand extends GroupChangeCommand {
       changes.add(new NodeChange(source, List.of())); // Its values may be unsaved.
     }
     changes.forEach(plan::change);
-    return plan.by(
-        rollout -> {
-          rollout.run(changes);
-          immutable.forEach(
-              (node, names) ->
-                  report.record(
-                      node,
-                      ChangeReport.Result.FAILED,
-                      "change %s in its configuration file, and restart it"
-                          .formatted(String.join(", ", names))));
-        });
+    return plan.by(rollout -> {
+      rollout.run(changes);
+      immutable.forEach((node, names) ->
+          report.record(
+              node,
+              ChangeReport.Result.FAILED,
+              "change %s in its configuration file, and restart it"
+                  .formatted(String.join(", ", names))));
+    });
   }
 
   private List<NodeState> targets(Survey survey) {
@@ -132,11 +130,10 @@ public final class CopyConfigCommand extends GroupChangeCommand {
     return nodes.stream()
         .filter(node -> Endpoint.parse(address).equals(Optional.of(node.address())))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new CommandFailedException(
-                    "nothing was changed: --from and --to must be among the nodes that answer: "
-                        + nodes.stream().map(NodeState::address).toList()));
+        .orElseThrow(() ->
+            new CommandFailedException(
+                "nothing was changed: --from and --to must be among the nodes that answer: "
+                    + nodes.stream().map(NodeState::address).toList()));
   }
 
   private List<Edit> settings(Survey survey, NodeState node, Plan plan) {

@@ -130,11 +130,10 @@ public abstract class GroupChangeCommand extends ClientCommand {
 
   private void execute(Plan plan) {
     InterruptHook hook =
-        InterruptHook.install(
-            () -> {
-              err().println("Interrupted: only some nodes may have the change. Run it again.");
-              err().flush();
-            });
+        InterruptHook.install(() -> {
+          err().println("Interrupted: only some nodes may have the change. Run it again.");
+          err().flush();
+        });
     try {
       plan.action.accept(new Rollout(report, new Progress(err()), force));
     } finally {

@@ -24,15 +24,14 @@ record GroupPolicy(
 
   static GroupPolicy of(Optional<GroupStatus> status) {
     return status
-        .map(
-            group ->
-                new GroupPolicy(
-                    !group.setting("write-safety").equals("none"),
-                    AcceptedDifferences.parse(group.setting(AcceptedDifferences.OPTION)),
-                    group.epoch() > 0,
-                    group.setting("write-safety").matches("lossless|linearizable"),
-                    group.proxies(),
-                    rejectedProxies(group)))
+        .map(group ->
+            new GroupPolicy(
+                !group.setting("write-safety").equals("none"),
+                AcceptedDifferences.parse(group.setting(AcceptedDifferences.OPTION)),
+                group.epoch() > 0,
+                group.setting("write-safety").matches("lossless|linearizable"),
+                group.proxies(),
+                rejectedProxies(group)))
         .orElse(
             new GroupPolicy(false, AcceptedDifferences.NONE, false, false, List.of(), List.of()));
   }

@@ -39,11 +39,10 @@ final class NewPassword {
     return fromFile()
         .or(() -> Optional.ofNullable(System.getenv(VARIABLE)).map(text -> valid(text, VARIABLE)))
         .or(() -> Terminal.console().map(console -> ask(console, user)))
-        .orElseThrow(
-            () ->
-                new CommandFailedException(
-                    CommandFailedException.USAGE_ERROR,
-                    "give the new password with --new-password-file or " + VARIABLE));
+        .orElseThrow(() ->
+            new CommandFailedException(
+                CommandFailedException.USAGE_ERROR,
+                "give the new password with --new-password-file or " + VARIABLE));
   }
 
   private static String read(String name) {

@@ -138,9 +138,8 @@ final class PasswordChange {
   List<GroupMember> withOtherLogin() {
     return logins.stream()
         .map(Login::member)
-        .filter(
-            member ->
-                member instanceof NodeState node && !node.setting("masterauth").equals(password))
+        .filter(member ->
+            member instanceof NodeState node && !node.setting("masterauth").equals(password))
         .toList();
   }
 

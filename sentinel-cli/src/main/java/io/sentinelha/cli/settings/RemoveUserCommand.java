@@ -59,9 +59,8 @@ public final class RemoveUserCommand extends GroupChangeCommand {
     } else { // An interrupted run may have deleted it without saving.
       plan.step("warning: there is no user '%s' in %s".formatted(user, describe(nodes)));
     }
-    nodes.forEach(
-        node ->
-            plan.change(new NodeChange(node, NodeChange.Edit.user(node, user, Optional.empty()))));
+    nodes.forEach(node ->
+        plan.change(new NodeChange(node, NodeChange.Edit.user(node, user, Optional.empty()))));
     return plan;
   }
 }

@@ -172,10 +172,8 @@ final class Rollout {
         .map(Applied::change)
         .distinct()
         .filter(Rollout::wasReconfigured)
-        .forEach(
-            change ->
-                report.apply(
-                    change.member().address(), () -> change.member().save(change, progress)));
+        .forEach(change ->
+            report.apply(change.member().address(), () -> change.member().save(change, progress)));
     // The old value does not help if it names a file that the operator has replaced.
     for (GroupMember replica : disconnected.stream().toList()) {
       hasChanged |= !report.apply(replica.address(), () -> requireLink(replica));

@@ -102,14 +102,13 @@ public final class SetServerCommand extends GroupChangeCommand {
         && !isForced()) {
       planLinkTest(plan, first, policy, !oldValues.containsValue(value));
     }
-    oldValues.forEach(
-        (node, old) -> {
-          plan.change(new NodeChange(node, NodeChange.Edit.setting(name, value, old)));
-          if (!old.equals(oldValues.get(first))
-              && policy.accepted().covers(name, first.address(), node.address())) {
-            plan.destroys("this ends the accepted difference in " + name + " on " + node.address());
-          }
-        });
+    oldValues.forEach((node, old) -> {
+      plan.change(new NodeChange(node, NodeChange.Edit.setting(name, value, old)));
+      if (!old.equals(oldValues.get(first))
+          && policy.accepted().covers(name, first.address(), node.address())) {
+        plan.destroys("this ends the accepted difference in " + name + " on " + node.address());
+      }
+    });
     if (SettingChecks.isSecret(name)) {
       report.hide(value);
       return plan.step("will set " + name + " in " + describe(nodes));
@@ -124,20 +123,17 @@ public final class SetServerCommand extends GroupChangeCommand {
    * tests only links that are up, so it could take that value for a good one.
    */
   private void requireLinksOfChangedReplicas(Map<NodeState, String> values, String ofMaster) {
-    values.forEach(
-        (node, present) -> {
-          if (present.equals(value) && !present.equals(ofMaster) && failsToLink(node)) {
-            refuse(
-                "%s has this value already, and cannot connect to its master. To take the value back, run: sentinel set-server %s %s %s"
-                    .formatted(
-                        node.address(),
-                        RemedyCommands.quote(master.get()),
-                        name,
-                        SettingChecks.isSecret(name)
-                            ? "OLD_VALUE"
-                            : RemedyCommands.quote(ofMaster)));
-          }
-        });
+    values.forEach((node, present) -> {
+      if (present.equals(value) && !present.equals(ofMaster) && failsToLink(node)) {
+        refuse(
+            "%s has this value already, and cannot connect to its master. To take the value back, run: sentinel set-server %s %s %s"
+                .formatted(
+                    node.address(),
+                    RemedyCommands.quote(master.get()),
+                    name,
+                    SettingChecks.isSecret(name) ? "OLD_VALUE" : RemedyCommands.quote(ofMaster)));
+      }
+    });
   }
 
   private static boolean failsToLink(NodeState replica) {
@@ -192,11 +188,10 @@ public final class SetServerCommand extends GroupChangeCommand {
     try {
       return node.liveConnection().settings(name).values().stream()
           .findFirst()
-          .orElseThrow(
-              () ->
-                  new CommandFailedException(
-                      "nothing was changed: %s has no setting '%s'. For a supervisor's settings, use 'sentinel set'"
-                          .formatted(node.address(), name)));
+          .orElseThrow(() ->
+              new CommandFailedException(
+                  "nothing was changed: %s has no setting '%s'. For a supervisor's settings, use 'sentinel set'"
+                      .formatted(node.address(), name)));
     } catch (IOException e) {
       throw NodeState.unchanged(node.connection(), e);
     }

@@ -78,18 +78,15 @@ public final class SetUserCommand extends GroupChangeCommand {
               .formatted(user, describe(nodes)));
     }
     Plan plan = new Plan();
-    changes.forEach(
-        (node, change) ->
-            AofReplayCheck.ofUser(node, user, node.user(user).with(change), plan, this::refuse));
+    changes.forEach((node, change) ->
+        AofReplayCheck.ofUser(node, user, node.user(user).with(change), plan, this::refuse));
     nodes.forEach(node -> requireChosenRights(node.user(user)));
     changes.forEach((node, change) -> loginLoss(node.user(user), change).ifPresent(plan::destroys));
     if (after.isEnabled() && after.needsPassword() && after.hashes().isEmpty()) {
       plan.step("warning: the user will have no password. In a shell, quote '>PASSWORD'");
     }
-    changes.forEach(
-        (node, change) ->
-            plan.change(
-                new NodeChange(node, NodeChange.Edit.user(node, user, Optional.of(change)))));
+    changes.forEach((node, change) ->
+        plan.change(new NodeChange(node, NodeChange.Edit.user(node, user, Optional.of(change)))));
     return plan.step("will %s the user '%s' in %s".formatted(verb, user, describe(nodes)));
   }
 

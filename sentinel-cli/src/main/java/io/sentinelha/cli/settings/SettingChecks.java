@@ -108,19 +108,16 @@ final class SettingChecks {
           nodes.stream()
               .filter(node -> number >= 0 && number <= connections(node))
               .findFirst()
-              .map(
-                  node ->
-                      "%s has %d connections, so a supervisor or replica could not reconnect"
-                          .formatted(node.address(), connections(node)));
+              .map(node ->
+                  "%s has %d connections, so a supervisor or replica could not reconnect"
+                      .formatted(node.address(), connections(node)));
       case "repl-timeout", "repl-ping-replica-period" ->
           nodes.stream()
-              .filter(
-                  node ->
-                      number >= 0 && timesOut(node.settingsWith(Map.of(name, value)).settings()))
+              .filter(node ->
+                  number >= 0 && timesOut(node.settingsWith(Map.of(name, value)).settings()))
               .findFirst()
-              .map(
-                  node ->
-                      "repl-timeout must exceed repl-ping-replica-period, or replicas of an idle master disconnect");
+              .map(node ->
+                  "repl-timeout must exceed repl-ping-replica-period, or replicas of an idle master disconnect");
       case "appendonly" ->
           value.equals("yes")
               ? nodes.stream().flatMap(node -> AofReplayCheck.ofNewFile(node).stream()).findFirst()

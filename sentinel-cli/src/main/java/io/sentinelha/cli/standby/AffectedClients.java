@@ -35,16 +35,12 @@ record AffectedClients(List<GroupStatus.Proxy> proxies) {
             .toList();
     String refused =
         here.entrySet().stream()
-            .filter(
-                user ->
-                    user.getValue().isEnabled()
-                        && !internal.contains(user.getKey())
-                        && !user.getKey().matches("link-\\p{XDigit}{8}"))
-            .filter(
-                user ->
-                    !source
-                        .getOrDefault(user.getKey(), AclRules.NONE)
-                        .acceptsLoginsOf(user.getValue()))
+            .filter(user ->
+                user.getValue().isEnabled()
+                    && !internal.contains(user.getKey())
+                    && !user.getKey().matches("link-\\p{XDigit}{8}"))
+            .filter(user ->
+                !source.getOrDefault(user.getKey(), AclRules.NONE).acceptsLoginsOf(user.getValue()))
             .map(user -> "'" + user.getKey() + "'")
             .collect(Collectors.joining(", "));
     return refused.isEmpty()

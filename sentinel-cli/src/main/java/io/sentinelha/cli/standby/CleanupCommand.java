@@ -80,11 +80,8 @@ final class CleanupCommand extends ClientCommand {
     Optional<String> rival =
         status
             .writableSource()
-            .map(
-                source ->
-                    "the source "
-                        + source.address()
-                        + " takes writes that this group does not get");
+            .map(source ->
+                "the source " + source.address() + " takes writes that this group does not get");
     // A group that has never followed may drop its link, whatever the source's past is.
     if (rival.isPresent()
         && status
@@ -96,10 +93,9 @@ final class CleanupCommand extends ClientCommand {
               + rival.get()
               + ", and became the primary later. Check the profile. Otherwise first make one site the standby, or shut one down; see 'sentinel status'");
     }
-    return rival.map(
-        text ->
-            text
-                + ". Check which of them the applications use, because 'sentinel status' cannot report two primaries without the link");
+    return rival.map(text ->
+        text
+            + ". Check which of them the applications use, because 'sentinel status' cannot report two primaries without the link");
   }
 
   private void remove(List<SupervisorClient> supervisors) throws IOException {
@@ -143,9 +139,10 @@ final class CleanupCommand extends ClientCommand {
           .println(
               """
 
-          1. Remove the standby-port and source-* lines from the proxies, and restart them one at a time.
-             If you deploy the supervisors' files, remove 'sentinel standby-link' from those too.
-             For a group from 'sentinel init', add --directory instead, which prints the commands.""");
+              1. Remove the standby-port and source-* lines from the proxies, and restart them one at a time.
+                 If you deploy the supervisors' files, remove 'sentinel standby-link' from those too.
+                 For a group from 'sentinel init', add --directory instead, which prints the commands.\
+              """);
     } else {
       out().println("\n1. Remove it from one machine at a time. Each command restarts a proxy:\n");
       commands.forEach(command -> out().println("  " + command));

@@ -59,10 +59,9 @@ record FormerRole(ModeClient group, Kind role, Optional<History> data) {
   private boolean hasItsData() {
     Optional<History> now = dataOf(group);
     return data.isEmpty()
-        || now.filter(
-                at ->
-                    at.id().equals(data.get().id())
-                        || at.heldOf(data.get().id()) >= data.get().offset())
+        || now.filter(at ->
+                at.id().equals(data.get().id())
+                    || at.heldOf(data.get().id()) >= data.get().offset())
             .isPresent();
   }
 }

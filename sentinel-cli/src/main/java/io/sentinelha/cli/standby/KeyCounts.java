@@ -41,14 +41,12 @@ record KeyCounts(NodeFacts.Keyspace before, NodeFacts.Keyspace head, NodeFacts.K
         .flatMap(side -> side.keys().keySet().stream())
         .distinct()
         .sorted()
-        .filter(
-            database ->
-                differs(side -> all(side, database) - expiring(side, database))
-                    || (countsExpiring && differs(side -> expiring(side, database))))
-        .map(
-            database ->
-                "database %d has %s at the source, and %s here"
-                    .formatted(database, describe(after, database), describe(head, database)))
+        .filter(database ->
+            differs(side -> all(side, database) - expiring(side, database))
+                || (countsExpiring && differs(side -> expiring(side, database))))
+        .map(database ->
+            "database %d has %s at the source, and %s here"
+                .formatted(database, describe(after, database), describe(head, database)))
         .toList();
   }
 

@@ -54,9 +54,8 @@ record ModeClient(SupervisorClient supervisor, String name, Progress progress) {
 
   /** While a change is unfinished, either role may turn out to be the group's. */
   ModeStatus settled() {
-    return await(
-        status ->
-            status.isChanging() ? "the role or the master of " + name + " is being changed" : "");
+    return await(status ->
+        status.isChanging() ? "the role or the master of " + name + " is being changed" : "");
   }
 
   /**
@@ -91,27 +90,24 @@ record ModeClient(SupervisorClient supervisor, String name, Progress progress) {
    * show the stop that preceded a switchover.
    */
   ModeStatus surveyedSince(ModeStatus role) {
-    return await(
-        status ->
-            status.link().filter(link -> link.source().roleEpoch() < role.epoch()).isPresent()
-                ? "the link has not surveyed the source since the last change of the role"
-                : "");
+    return await(status ->
+        status.link().filter(link -> link.source().roleEpoch() < role.epoch()).isPresent()
+            ? "the link has not surveyed the source since the last change of the role"
+            : "");
   }
 
   /** What a proxy reports about the source, once it has surveyed it. */
   LinkStatus link() {
-    return await(
-            status ->
-                status
-                    .link()
-                    .map(link -> link.source().problem())
-                    .map(
-                        problem -> problem.isEmpty() ? "" : "the source cannot be used: " + problem)
-                    .orElse(
-                        "no proxy of "
-                            + name
-                            + " has a link: give them standby-port, and source-sentinels or"
-                            + " source-server"))
+    return await(status ->
+            status
+                .link()
+                .map(link -> link.source().problem())
+                .map(problem -> problem.isEmpty() ? "" : "the source cannot be used: " + problem)
+                .orElse(
+                    "no proxy of "
+                        + name
+                        + " has a link: give them standby-port, and source-sentinels or"
+                        + " source-server"))
         .link()
         .orElseThrow();
   }
@@ -159,10 +155,9 @@ record ModeClient(SupervisorClient supervisor, String name, Progress progress) {
             .formatted(String.join(" or ", dead)));
     if (new Instance(supervisor.request("MASTER", name).map()).quorum() > alive.size()) {
       // With --all, the command would fail for the dead ones.
-      alive.forEach(
-          each ->
-              lines.add(
-                  "sentinel set %s quorum %s -h %s".formatted(name, alive.size(), each.address())));
+      alive.forEach(each ->
+          lines.add(
+              "sentinel set %s quorum %s -h %s".formatted(name, alive.size(), each.address())));
     }
     dead.forEach(address -> lines.add("sentinel remove-supervisor " + name + " " + address));
     return Optional.of(String.join("\n  ", lines));
@@ -181,11 +176,10 @@ record ModeClient(SupervisorClient supervisor, String name, Progress progress) {
   void awaitEverywhere(List<SupervisorClient> all, Kind role) {
     for (SupervisorClient each : all) {
       new ModeClient(each, name, progress)
-          .await(
-              s ->
-                  s.role() == role
-                      ? ""
-                      : each.address() + " has not saved the role " + role.wireName());
+          .await(s ->
+              s.role() == role
+                  ? ""
+                  : each.address() + " has not saved the role " + role.wireName());
     }
   }
 

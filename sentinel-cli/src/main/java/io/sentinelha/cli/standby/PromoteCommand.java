@@ -101,10 +101,9 @@ final class PromoteCommand extends ClientCommand {
       return "a switchover has stopped this group, and "
           + status
               .writableSource()
-              .map(
-                  other ->
-                      "the other site's master %s is a primary now. Both sites then take writes, and this one lacks the other's. To go back without a loss, use 'standby follow --discard' and then 'standby switchover' instead"
-                          .formatted(other.address()))
+              .map(other ->
+                  "the other site's master %s is a primary now. Both sites then take writes, and this one lacks the other's. To go back without a loss, use 'standby follow --discard' and then 'standby switchover' instead"
+                      .formatted(other.address()))
               .orElse("its standby may have newer data and take writes too");
     }
     String state;

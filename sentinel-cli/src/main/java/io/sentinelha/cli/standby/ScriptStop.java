@@ -44,41 +44,37 @@ final class ScriptStop {
   /** The requests that remain to be sent. A disabled user counts, as it may still have clients. */
   static List<List<String>> toStop(Map<String, AclRules> users) {
     List<List<String>> requests = new ArrayList<>();
-    users.forEach(
-        (name, rules) -> {
-          List<String> rights = rightsOf(rules);
-          if (!name.startsWith(HOLDER) && !rights.isEmpty()) {
-            requests.add(setUser(HOLDER + name, rights));
-            requests.add(setUser(name, COMMANDS.stream().map(command -> "-" + command).toList()));
-          }
-        });
+    users.forEach((name, rules) -> {
+      List<String> rights = rightsOf(rules);
+      if (!name.startsWith(HOLDER) && !rights.isEmpty()) {
+        requests.add(setUser(HOLDER + name, rights));
+        requests.add(setUser(name, COMMANDS.stream().map(command -> "-" + command).toList()));
+      }
+    });
     return requests;
   }
 
   static List<List<String>> toResume(Map<String, AclRules> users) {
     List<List<String>> requests = new ArrayList<>();
-    users.forEach(
-        (holder, rules) -> {
-          if (holder.startsWith(HOLDER)) {
-            String name = holder.substring(HOLDER.length());
-            if (users.containsKey(name)) {
-              requests.add(setUser(name, rightsOf(rules)));
-            }
-            requests.add(List.of("ACL", "DELUSER", holder));
-          }
-        });
+    users.forEach((holder, rules) -> {
+      if (holder.startsWith(HOLDER)) {
+        String name = holder.substring(HOLDER.length());
+        if (users.containsKey(name)) {
+          requests.add(setUser(name, rightsOf(rules)));
+        }
+        requests.add(List.of("ACL", "DELUSER", holder));
+      }
+    });
     return requests;
   }
 
   /** A user may also have the right to single scripts, as in {@code +evalsha|SHA}. */
   private static List<String> rightsOf(AclRules user) {
     return COMMANDS.stream()
-        .flatMap(
-            command ->
-                user.mayRun(command, CATEGORIES::contains)
-                    ? Stream.of("+" + command)
-                    : user.definition().stream()
-                        .filter(rule -> rule.startsWith("+" + command + "|")))
+        .flatMap(command ->
+            user.mayRun(command, CATEGORIES::contains)
+                ? Stream.of("+" + command)
+                : user.definition().stream().filter(rule -> rule.startsWith("+" + command + "|")))
         .toList();
   }
 

@@ -46,11 +46,10 @@ record SkippedCommands(ModeClient group) {
   void resetCounts() {
     try (Nodes nodes = Nodes.of(group.supervisor(), group.name())) {
       for (NodeConnection node : counting(nodes)) {
-        group.await(
-            status ->
-                status.role() != Kind.STANDBY || isSaved(status)
-                    ? ""
-                    : "the supervisor has not noticed the skipped command");
+        group.await(status ->
+            status.role() != Kind.STANDBY || isSaved(status)
+                ? ""
+                : "the supervisor has not noticed the skipped command");
         try {
           node.call("CONFIG", "RESETSTAT");
         } catch (IOException e) {

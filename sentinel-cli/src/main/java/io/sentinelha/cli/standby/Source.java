@@ -105,10 +105,9 @@ final class Source implements AutoCloseable {
     return supervised
         .map(ModeClient::writeSafety)
         .filter(level -> LEVELS.indexOf(level) > LEVELS.indexOf(other.writeSafety()))
-        .map(
-            level ->
-                "the source has write-safety %s, and this group only %s, so a failover here can lose more writes. After the switchover, raise the level as docs/durability.md describes"
-                    .formatted(level, other.writeSafety()));
+        .map(level ->
+            "the source has write-safety %s, and this group only %s, so a failover here can lose more writes. After the switchover, raise the level as docs/durability.md describes"
+                .formatted(level, other.writeSafety()));
   }
 
   /** Fails if the profile has led to another server than the link's. */

@@ -80,10 +80,9 @@ record SyncWait(ModeClient group) {
     try (Nodes nodes = Nodes.of(group.supervisor(), group.name())) {
       Optional<String> id = nodes.master().info().history().map(History::id);
       return nodes.replicas().stream()
-          .filter(
-              node ->
-                  !node.info().linkUp().orElse(false)
-                      || !node.info().history().map(History::id).equals(id))
+          .filter(node ->
+              !node.info().linkUp().orElse(false)
+                  || !node.info().history().map(History::id).equals(id))
           .findFirst()
           .map(node -> "the replica " + node.address() + " copies the data from the head" + time);
     } catch (CommandFailedException e) {

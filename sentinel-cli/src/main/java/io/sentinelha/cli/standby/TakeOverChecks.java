@@ -52,9 +52,8 @@ record TakeOverChecks(List<String> objections, List<String> warnings, List<Confi
       List<String> listed = checks.compareUsers(userDifferences(master, head), clients.get());
       AclRules.parse(master.texts("ACL", "LIST")).entrySet().stream()
           .filter(user -> listed.contains(user.getKey()))
-          .forEach(
-              user ->
-                  ConfigCopy.ofUser(user.getKey(), user.getValue()).ifPresent(checks.copies::add));
+          .forEach(user ->
+              ConfigCopy.ofUser(user.getKey(), user.getValue()).ifPresent(checks.copies::add));
     }
     if (source.facts().sentinels().isEmpty()) {
       checks.findSentinels(clients.orElse(""));
@@ -127,17 +126,15 @@ record TakeOverChecks(List<String> objections, List<String> warnings, List<Confi
     for (ServerStop server : source.servers()) {
       server
           .rewriteRisk()
-          .ifPresent(
-              directive ->
-                  byDirective
-                      .computeIfAbsent(directive, any -> new ArrayList<>())
-                      .add(server.node().address().toString()));
+          .ifPresent(directive ->
+              byDirective
+                  .computeIfAbsent(directive, any -> new ArrayList<>())
+                  .add(server.node().address().toString()));
     }
-    byDirective.forEach(
-        (directive, servers) ->
-            warnings.add(
-                "once this group is the primary, the switchover saves the stop on %s with CONFIG REWRITE. A server that includes a file with a '%s' line cannot start after that. If yours does, add %s to the switchover"
-                    .formatted(String.join(", ", servers), directive, SourceFiles.OPTION)));
+    byDirective.forEach((directive, servers) ->
+        warnings.add(
+            "once this group is the primary, the switchover saves the stop on %s with CONFIG REWRITE. A server that includes a file with a '%s' line cannot start after that. If yours does, add %s to the switchover"
+                .formatted(String.join(", ", servers), directive, SourceFiles.OPTION)));
   }
 
   private static NodeSettings settingsOf(NodeConnection node) throws IOException {
@@ -150,11 +147,10 @@ record TakeOverChecks(List<String> objections, List<String> warnings, List<Confi
             why -> objections.add("unlike the source, " + why + ": see 'sentinel set-server'"));
     SettingDrift.between(source, head, true).stream()
         .filter(difference -> !OF_THE_SITE.contains(difference.name()))
-        .forEach(
-            difference -> {
-              warnings.add("here, " + difference + " as at the source");
-              ConfigCopy.ofSetting(difference).ifPresent(copies::add);
-            });
+        .forEach(difference -> {
+          warnings.add("here, " + difference + " as at the source");
+          ConfigCopy.ofSetting(difference).ifPresent(copies::add);
+        });
   }
 
   /** Returns the users that it has reported. */

@@ -42,10 +42,8 @@ final class SupervisorAddressesTest {
   @ValueSource(strings = {"a:", "a:0", "a:70000", "a,,b", "a b", "redis://:hunter2@a:1"})
   void aMalformedVariableIsNamed(String value) {
     assertThatIllegalArgumentException()
-        .isThrownBy(
-            () ->
-                SupervisorAddresses.of(
-                    List.of(), Optional.empty(), Map.of("SENTINEL_ADDRESS", value)))
+        .isThrownBy(() ->
+            SupervisorAddresses.of(List.of(), Optional.empty(), Map.of("SENTINEL_ADDRESS", value)))
         .withMessageStartingWith("SENTINEL_ADDRESS must be HOST or HOST:PORT")
         .withMessageNotContaining("hunter2");
   }

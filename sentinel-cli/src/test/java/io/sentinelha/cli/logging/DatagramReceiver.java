@@ -32,17 +32,16 @@ public final class DatagramReceiver implements AutoCloseable {
   public String next() {
     StringBuilder found = new StringBuilder();
     await()
-        .until(
-            () -> {
-              DomainDatagramSocketAddress from =
-                  socket.recvFromDomainSocket(buffer, 0, buffer.capacity());
-              if (from != null) {
-                byte[] bytes = new byte[from.receivedAmount()];
-                buffer.get(0, bytes);
-                found.append(new String(bytes, StandardCharsets.UTF_8));
-              }
-              return from != null;
-            });
+        .until(() -> {
+          DomainDatagramSocketAddress from =
+              socket.recvFromDomainSocket(buffer, 0, buffer.capacity());
+          if (from != null) {
+            byte[] bytes = new byte[from.receivedAmount()];
+            buffer.get(0, bytes);
+            found.append(new String(bytes, StandardCharsets.UTF_8));
+          }
+          return from != null;
+        });
     return found.toString();
   }
 

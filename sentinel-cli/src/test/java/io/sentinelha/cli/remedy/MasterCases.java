@@ -168,13 +168,12 @@ final class MasterCases {
     group.server(0).send("SET key value", "WAIT 1 0");
     group.pause();
     group.server(0).stop();
-    RemedyGroup.eventually(
-        () -> {
-          try (RespClient hook = group.supervisor(0).connect()) {
-            hook.call("SENTINEL", "START-ROLE", group.name, group.server(0).address(), "EMPTY");
-          }
-          assertThat(group.attempt("status").out()).contains("may not start yet");
-        });
+    RemedyGroup.eventually(() -> {
+      try (RespClient hook = group.supervisor(0).connect()) {
+        hook.call("SENTINEL", "START-ROLE", group.name, group.server(0).address(), "EMPTY");
+      }
+      assertThat(group.attempt("status").out()).contains("may not start yet");
+    });
     group
         .see(START_WAITS, "run 'sentinel resume'")
         .follow(

@@ -50,9 +50,8 @@ final class RemediesTest {
 
   private static Stream<Method> cases() {
     return CASES.stream()
-        .flatMap(
-            type ->
-                Stream.of(type.getDeclaredMethods()).sorted(Comparator.comparing(Method::getName)))
+        .flatMap(type ->
+            Stream.of(type.getDeclaredMethods()).sorted(Comparator.comparing(Method::getName)))
         .filter(method -> method.isAnnotationPresent(Ends.class));
   }
 

@@ -51,11 +51,10 @@ final class SetupCases {
           .supervisor(0)
           .call("SENTINEL", "MONITOR", name, "127.0.0.1", "" + group.server(0).port, "1");
       group.set("auth-pass " + RemedyGroup.PASSWORD);
-      RemedyGroup.eventually(
-          () -> {
-            group.onServers("CONFIG SET min-replicas-to-write 0");
-            assertThat(group.doctor().out()).contains("write-safety guarded");
-          });
+      RemedyGroup.eventually(() -> {
+        group.onServers("CONFIG SET min-replicas-to-write 0");
+        assertThat(group.doctor().out()).contains("write-safety guarded");
+      });
       Shown unguarded = group.see(NO_GUARD);
       assertThat(group.doctor().out()).contains(unguarded.command(""));
       unguarded.paste();

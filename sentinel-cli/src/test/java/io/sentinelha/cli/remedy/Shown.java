@@ -44,15 +44,14 @@ final class Shown {
     this.group = group;
     this.code = code;
     this.text = text;
-    RemedyGroup.eventually(
-        () -> {
-          List<JsonNode> all = findings();
-          Optional<JsonNode> found = all.stream().filter(this::isThis).findFirst();
-          assertThat(found).as("%s '%s' among %s", code, text, all).isPresent();
-          remedy = found.orElseThrow().path("remedy").asText();
-          severity = found.orElseThrow().path("severity").asText();
-          all.forEach(other -> tolerated.add(other.path("code").asText()));
-        });
+    RemedyGroup.eventually(() -> {
+      List<JsonNode> all = findings();
+      Optional<JsonNode> found = all.stream().filter(this::isThis).findFirst();
+      assertThat(found).as("%s '%s' among %s", code, text, all).isPresent();
+      remedy = found.orElseThrow().path("remedy").asText();
+      severity = found.orElseThrow().path("severity").asText();
+      all.forEach(other -> tolerated.add(other.path("code").asText()));
+    });
     // A pause that the case has ordered can be hidden by the fault.
     if (group.hasPaused) {
       tolerated.add(FindingCode.PAUSED.wireName());
@@ -129,12 +128,11 @@ final class Shown {
   }
 
   void awaitEnd() {
-    RemedyGroup.eventually(
-        () ->
-            assertThat(findings())
-                .filteredOn(other -> isThis(other) || isNewFault(other))
-                .as("after following %s: %s", code, remedy)
-                .isEmpty());
+    RemedyGroup.eventually(() ->
+        assertThat(findings())
+            .filteredOn(other -> isThis(other) || isNewFault(other))
+            .as("after following %s: %s", code, remedy)
+            .isEmpty());
     group.ended.add(code);
   }
 

@@ -399,11 +399,10 @@ final class SupervisorCases {
     group.start(2, 1);
     Daemon master = group.newLoneServer().without("requirepass").start();
     try (RespClient hook = group.supervisor(0).connect()) {
-      RemedyGroup.eventually(
-          () -> {
-            hook.call("SENTINEL", "START-ROLE", "forgotten", master.address());
-            assertThat(group.doctor("--json").out()).contains(GROUP_UNKNOWN.wireName());
-          });
+      RemedyGroup.eventually(() -> {
+        hook.call("SENTINEL", "START-ROLE", "forgotten", master.address());
+        assertThat(group.doctor("--json").out()).contains(GROUP_UNKNOWN.wireName());
+      });
     }
     String monitor = "SENTINEL MONITOR forgotten 127.0.0.1 " + master.port + " 1";
     group

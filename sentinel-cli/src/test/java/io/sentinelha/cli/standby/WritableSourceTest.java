@@ -42,10 +42,8 @@ final class WritableSourceTest {
   @Test
   void aSourceThatIsStoppedOrDownOrWasSeenEarlierIsNoObstacle() {
     Map.of("source-stopped", "1", "source-run-id", "", "source-surveyed-in-epoch", "4")
-        .forEach(
-            (name, value) ->
-                assertThat(CleanupCommand.check(status("primary", 1, Map.of(name, value))))
-                    .isEmpty());
+        .forEach((name, value) ->
+            assertThat(CleanupCommand.check(status("primary", 1, Map.of(name, value)))).isEmpty());
   }
 
   @Test

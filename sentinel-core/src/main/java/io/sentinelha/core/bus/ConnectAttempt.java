@@ -43,12 +43,11 @@ final class ConnectAttempt {
   void begin() {
     bus.locator()
         .find(node)
-        .whenComplete(
-            (found, failure) -> {
-              if (!bus.loop().isShuttingDown()) {
-                bus.loop().execute(() -> found(found, failure));
-              }
-            });
+        .whenComplete((found, failure) -> {
+          if (!bus.loop().isShuttingDown()) {
+            bus.loop().execute(() -> found(found, failure));
+          }
+        });
   }
 
   private void found(@Nullable List<BusAddress> found, @Nullable Throwable failure) {
@@ -108,12 +107,11 @@ final class ConnectAttempt {
                 })
             .connect(address.socket());
     channel = connecting.channel();
-    connecting.addListener(
-        done -> {
-          if (!done.isSuccess()) {
-            handshake.fail(address.connectError(done.cause(), bus.limits().handshake()));
-          }
-        });
+    connecting.addListener(done -> {
+      if (!done.isSuccess()) {
+        handshake.fail(address.connectError(done.cause(), bus.limits().handshake()));
+      }
+    });
   }
 
   private void established(BusConnection connection) {

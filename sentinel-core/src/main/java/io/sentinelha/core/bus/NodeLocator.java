@@ -49,13 +49,12 @@ record NodeLocator(BusPorts ports, Duration limit) implements AsyncNodeLocator.F
   static int port(BusPorts ports, NodeName node) throws IOException {
     return ports
         .computed(node)
-        .orElseThrow(
-            () ->
-                new IOException(
-                    "%s: %s plus the number at the end of %s is above the highest port, 65535"
-                            .formatted(node, ports.base(), node.name())
-                        + ": use a smaller number, or give a port as in "
-                        + new NodeName(node.name(), node.host(), ports.base())));
+        .orElseThrow(() ->
+            new IOException(
+                "%s: %s plus the number at the end of %s is above the highest port, 65535"
+                        .formatted(node, ports.base(), node.name())
+                    + ": use a smaller number, or give a port as in "
+                    + new NodeName(node.name(), node.host(), ports.base())));
   }
 
   private BusAddress ask(NodeName node, InetAddress... addresses) throws IOException {

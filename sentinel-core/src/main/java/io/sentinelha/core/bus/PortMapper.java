@@ -159,10 +159,9 @@ final class PortMapper implements AutoCloseable {
     private void replyNames(ChannelHandlerContext context) {
       ByteBuf answer = context.alloc().buffer();
       answer.writeInt(((InetSocketAddress) context.channel().localAddress()).getPort());
-      entries.forEach(
-          (name, entry) ->
-              answer.writeCharSequence(
-                  "name " + name + " at port " + entry.port + "\n", StandardCharsets.UTF_8));
+      entries.forEach((name, entry) ->
+          answer.writeCharSequence(
+              "name " + name + " at port " + entry.port + "\n", StandardCharsets.UTF_8));
       last(context, answer);
     }
 

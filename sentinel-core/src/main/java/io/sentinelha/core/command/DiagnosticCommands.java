@@ -147,18 +147,16 @@ record DiagnosticCommands(Overview overview) {
   static <T> void answer(
       CommandCall call, CompletableFuture<T> coming, BiConsumer<ReplyBuffer, T> writer) {
     DeferredReply promise = call.defer();
-    coming.whenComplete(
-        (value, failure) ->
-            promise.complete(
-                reply -> {
-                  if (failure == null) {
-                    writer.accept(reply, value);
-                  } else if (failure instanceof RejectedExecutionException) {
-                    reply.error("ERR Too many forecasts are being made; try again");
-                  } else {
-                    reply.error("ERR internal error; see the log");
-                  }
-                }));
+    coming.whenComplete((value, failure) ->
+        promise.complete(reply -> {
+          if (failure == null) {
+            writer.accept(reply, value);
+          } else if (failure instanceof RejectedExecutionException) {
+            reply.error("ERR Too many forecasts are being made; try again");
+          } else {
+            reply.error("ERR internal error; see the log");
+          }
+        }));
   }
 
   static void write(ReplyBuffer reply, Object value) {

@@ -49,11 +49,10 @@ final class InstanceFields {
     master
         .restraint()
         .filter(restraint -> restraint.until() > now)
-        .ifPresent(
-            restraint -> {
-              fields.add("failover-paused-for", restraint.until() - now);
-              fields.add("failover-paused-reason", restraint.reason());
-            });
+        .ifPresent(restraint -> {
+          fields.add("failover-paused-for", restraint.until() - now);
+          fields.add("failover-paused-reason", restraint.reason());
+        });
     more.forEach(fields::add);
     fields.writeTo(reply);
   }

@@ -211,11 +211,10 @@ final class NodeCommands {
         call,
         overview
             .canStop(before.name(), node.map(NodeView::address))
-            .thenCompose(
-                verdict ->
-                    overview
-                        .confirmations(before.name())
-                        .thenCompose(group -> stopStep(before, request, verdict, group))),
+            .thenCompose(verdict ->
+                overview
+                    .confirmations(before.name())
+                    .thenCompose(group -> stopStep(before, request, verdict, group))),
         (reply, answer) -> write(reply, answer, before, request));
   }
 
@@ -257,21 +256,19 @@ final class NodeCommands {
     engine.submit(
         id -> new Event.Switchover(id, name, target, ManagementCommands.SWITCHOVER_MILLIS),
         end::complete);
-    return end.thenApply(
-        reply -> {
-          if (!(reply instanceof EngineReply.Refused refused)) {
-            return NodeAnswer.tryAgain(
-                "a replica has taken over, and the others must connect to it");
-          }
-          if (refused.text().startsWith("INPROG")) {
-            return NodeAnswer.tryAgain("the master is being changed");
-          }
-          log.atWarn()
-              .addKeyValue("master", name)
-              .addKeyValue("reason", refused.text())
-              .log("the master is stopping, and its switchover failed");
-          return NodeAnswer.of(NodeAnswer.Kind.STOP);
-        });
+    return end.thenApply(reply -> {
+      if (!(reply instanceof EngineReply.Refused refused)) {
+        return NodeAnswer.tryAgain("a replica has taken over, and the others must connect to it");
+      }
+      if (refused.text().startsWith("INPROG")) {
+        return NodeAnswer.tryAgain("the master is being changed");
+      }
+      log.atWarn()
+          .addKeyValue("master", name)
+          .addKeyValue("reason", refused.text())
+          .log("the master is stopping, and its switchover failed");
+      return NodeAnswer.of(NodeAnswer.Kind.STOP);
+    });
   }
 
   private CompletableFuture<Optional<NodeLifecycle>> lifecycle(String name, NodeRequest request) {

@@ -181,12 +181,11 @@ record ProxyCommands(
     reply.bulk("hold-scope").bulk(plan.admitsWritesIn(state) ? "publishers" : "all");
     reply.bulk("prepare").array(plan.target().isPresent() ? 3 : 0);
     plan.target()
-        .ifPresent(
-            target ->
-                reply
-                    .bulk(target.address().host())
-                    .bulk(Integer.toString(target.address().port()))
-                    .bulk(Long.toString(target.epoch())));
+        .ifPresent(target ->
+            reply
+                .bulk(target.address().host())
+                .bulk(Integer.toString(target.address().port()))
+                .bulk(Long.toString(target.epoch())));
   }
 
   private void writeBriefing(ReplyBuffer reply, PrimaryView master) {

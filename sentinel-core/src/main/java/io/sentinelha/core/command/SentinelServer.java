@@ -140,9 +140,8 @@ public final class SentinelServer extends CommandServer {
   public boolean hasLettuceSubscriber() {
     return pubSub().subscribers(PubSub.Kind.CHANNEL, Bytes.utf8("fix-slave-config")) > 0
         || clients().all().stream()
-            .anyMatch(
-                client ->
-                    client.subscribedPatterns().contains(Bytes.utf8("*")) && isLettuce(client));
+            .anyMatch(client ->
+                client.subscribedPatterns().contains(Bytes.utf8("*")) && isLettuce(client));
   }
 
   static boolean isLettuce(ServerClient client) {

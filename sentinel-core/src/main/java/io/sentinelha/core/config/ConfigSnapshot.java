@@ -112,12 +112,11 @@ final class ConfigSnapshot {
   Set<Slot> outdatedBy(ConfigSnapshot running) {
     Set<Slot> slots = differences(running);
     slots.removeIf(slot -> !isOutdated(slot));
-    running.server.forEach(
-        (name, lines) -> {
-          if (!name.equals("loglevel") && !lines.equals(server.getOrDefault(name, List.of()))) {
-            slots.add(new Slot(name, ""));
-          }
-        });
+    running.server.forEach((name, lines) -> {
+      if (!name.equals("loglevel") && !lines.equals(server.getOrDefault(name, List.of()))) {
+        slots.add(new Slot(name, ""));
+      }
+    });
     return slots;
   }
 
@@ -137,13 +136,11 @@ final class ConfigSnapshot {
   /** Names settings for a message, without their values. A master stands for its options. */
   static String describe(Collection<Slot> slots) {
     return slots.stream()
-        .filter(
-            slot ->
-                slot.directive().equals(Directive.MONITOR)
-                    || !slots.contains(new Slot(Directive.MONITOR, slot.master())))
-        .map(
-            slot ->
-                slot.directive() + (slot.master().isEmpty() ? "" : " for '" + slot.master() + "'"))
+        .filter(slot ->
+            slot.directive().equals(Directive.MONITOR)
+                || !slots.contains(new Slot(Directive.MONITOR, slot.master())))
+        .map(slot ->
+            slot.directive() + (slot.master().isEmpty() ? "" : " for '" + slot.master() + "'"))
         .sorted()
         .collect(Collectors.joining(", "));
   }

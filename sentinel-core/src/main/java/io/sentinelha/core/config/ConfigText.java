@@ -151,11 +151,8 @@ public final class ConfigText {
 
   private static String escaped(String word) {
     return word.chars()
-        .mapToObj(
-            c ->
-                c > ' ' && c <= '~' && c != '"' && c != '\\'
-                    ? "" + (char) c
-                    : "\\x%02x".formatted(c))
+        .mapToObj(c ->
+            c > ' ' && c <= '~' && c != '"' && c != '\\' ? "" + (char) c : "\\x%02x".formatted(c))
         .collect(Collectors.joining("", "\"", "\""));
   }
 

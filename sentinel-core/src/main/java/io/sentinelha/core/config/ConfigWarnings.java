@@ -123,14 +123,13 @@ record ConfigWarnings(ParsedConfig result) {
         .state
         .helloAuth()
         .publicSecret(result.state.masters.keySet())
-        .ifPresent(
-            what ->
-                warn(
-                    "sentinel hello-secret",
-                    "has as a secret "
-                        + what
-                        + ": each argument must come from 'openssl rand -hex 32'. For a running"
-                        + " group, 'sentinel status' has the steps"));
+        .ifPresent(what ->
+            warn(
+                "sentinel hello-secret",
+                "has as a secret "
+                    + what
+                    + ": each argument must come from 'openssl rand -hex 32'. For a running"
+                    + " group, 'sentinel status' has the steps"));
   }
 
   private void lagWindow(MasterDraft master) {

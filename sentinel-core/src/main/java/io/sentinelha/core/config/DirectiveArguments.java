@@ -225,19 +225,17 @@ final class DirectiveArguments {
   String address(int index, String label) throws InvalidValueException {
     String text = text(index);
     return IpLiteral.canonical(text)
-        .orElseThrow(
-            () ->
-                new InvalidValueException(mustBe(label) + "a literal IPv4 or IPv6 address", text));
+        .orElseThrow(() ->
+            new InvalidValueException(mustBe(label) + "a literal IPv4 or IPv6 address", text));
   }
 
   /** A literal address or a host name. */
   String host(int index, String label) throws InvalidValueException {
     String text = text(index);
     return HostName.canonical(text)
-        .orElseThrow(
-            () ->
-                new InvalidValueException(
-                    mustBe(label) + "an IPv4 or IPv6 address or a host name", text));
+        .orElseThrow(() ->
+            new InvalidValueException(
+                mustBe(label) + "an IPv4 or IPv6 address or a host name", text));
   }
 
   /** An address and the port after it. */

@@ -42,14 +42,12 @@ public record LenientNumber(BigInteger value, BigInteger firstDigits) {
     String brief =
         LONG_UNIT.matcher(text.strip().toLowerCase(Locale.ROOT)).replaceAll("$1$2$3$4$5$6$7");
     return read(brief, DurationParser.UNITS)
-        .or(
-            () ->
-                DurationParser.read(brief)
-                    .map(
-                        time ->
-                            new LenientNumber(
-                                BigInteger.valueOf(time.toMillis()),
-                                new BigInteger(brief.split("[a-z]", 2)[0]))));
+        .or(() ->
+            DurationParser.read(brief)
+                .map(time ->
+                    new LenientNumber(
+                        BigInteger.valueOf(time.toMillis()),
+                        new BigInteger(brief.split("[a-z]", 2)[0]))));
   }
 
   private static Optional<LenientNumber> read(String text, Map<String, Long> units) {

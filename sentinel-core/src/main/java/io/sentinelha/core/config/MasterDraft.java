@@ -192,10 +192,8 @@ final class MasterDraft extends ConfigDraft {
 
   private static WriteSafety writeSafety(String value) throws InvalidValueException {
     return WriteSafety.of(value)
-        .orElseThrow(
-            () ->
-                new InvalidValueException(
-                    "must be none, guarded, lossless or linearizable", value));
+        .orElseThrow(() ->
+            new InvalidValueException("must be none, guarded, lossless or linearizable", value));
   }
 
   /** Stores the path even if the script is missing: a running supervisor must be able to save. */
@@ -244,10 +242,9 @@ final class MasterDraft extends ConfigDraft {
     String text = String.join(" ", args.values());
     Removal removal =
         Removal.parse(args.values())
-            .orElseThrow(
-                () ->
-                    new InvalidValueException(
-                        "is malformed: restore or delete this generated line", text));
+            .orElseThrow(() ->
+                new InvalidValueException(
+                    "is malformed: restore or delete this generated line", text));
     if (removals.stream().anyMatch(r -> r.isAbout(removal.kind(), removal.subject()))) {
       throw InvalidValueException.warning(REPEATED, removal.subject());
     }

@@ -25,9 +25,8 @@ final class MonitorLines {
     Map<String, Endpoint> earlier = new HashMap<>();
     before.state().primaries().forEach(master -> earlier.put(master.name(), master.address()));
     return now.state().primaries().stream()
-        .filter(
-            master ->
-                !master.address().equals(earlier.getOrDefault(master.name(), master.address())))
+        .filter(master ->
+            !master.address().equals(earlier.getOrDefault(master.name(), master.address())))
         .toList();
   }
 

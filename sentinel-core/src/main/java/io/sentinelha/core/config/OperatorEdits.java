@@ -44,10 +44,9 @@ record OperatorEdits(Set<Slot> slots) {
       edited.removeIf(slot -> after.value(slot).isEmpty());
     }
     // A template lacks what the supervisor has learned, which is no order to forget it.
-    edited.removeIf(
-        slot ->
-            (slot.equals(ID) || KnownNodes.DIRECTIVES.contains(slot.directive()))
-                && before.value(slot).containsAll(after.value(slot)));
+    edited.removeIf(slot ->
+        (slot.equals(ID) || KnownNodes.DIRECTIVES.contains(slot.directive()))
+            && before.value(slot).containsAll(after.value(slot)));
     edited.addAll(slots);
     return new OperatorEdits(edited);
   }
@@ -55,11 +54,10 @@ record OperatorEdits(Set<Slot> slots) {
   /** Drops the edits that a change at run time has superseded. A failover supersedes no move. */
   OperatorEdits withChange(ConfigSnapshot before, ConfigSnapshot after) {
     Set<Slot> changed = before.differences(after);
-    changed.removeIf(
-        slot ->
-            slot.directive().equals(ConfigSnapshot.ADDRESS)
-                && before.master(slot.master()).isPresent()
-                && after.master(slot.master()).isPresent());
+    changed.removeIf(slot ->
+        slot.directive().equals(ConfigSnapshot.ADDRESS)
+            && before.master(slot.master()).isPresent()
+            && after.master(slot.master()).isPresent());
     Set<Slot> left = new HashSet<>(slots);
     left.removeAll(changed);
     return new OperatorEdits(left);

@@ -71,11 +71,10 @@ public final class RedisSentinelDialect {
   /** Converts ACL rules, or a whole ACL file. */
   public String convertRules(String rules) {
     Matcher unknown = UNKNOWN_RULE.matcher(rules);
-    return unknown.replaceAll(
-        rule -> {
-          omitted.add(rule.group());
-          return "";
-        });
+    return unknown.replaceAll(rule -> {
+      omitted.add(rule.group());
+      return "";
+    });
   }
 
   /** The directives and ACL rules that were removed so far. */

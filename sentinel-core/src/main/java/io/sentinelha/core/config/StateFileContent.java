@@ -91,12 +91,11 @@ record StateFileContent(
     boolean keepsOutdatedSet =
         onDisk.stock.entrySet().stream()
             .filter(saved -> saved.getValue().replicaSet().isPresent())
-            .anyMatch(
-                saved ->
-                    !stock
-                        .getOrDefault(saved.getKey(), StockMemory.NONE)
-                        .replicaSet()
-                        .equals(saved.getValue().replicaSet()));
+            .anyMatch(saved ->
+                !stock
+                    .getOrDefault(saved.getKey(), StockMemory.NONE)
+                    .replicaSet()
+                    .equals(saved.getValue().replicaSet()));
     return !equals(onDisk) && !keepsOutdatedSet && withoutViews().equals(onDisk.withoutViews());
   }
 

@@ -96,13 +96,12 @@ final class StateFileDiff {
   private static Map<String, Replacement> server(
       Map<String, List<List<String>>> wanted, ParsedConfig configured) {
     Map<String, Replacement> values = new LinkedHashMap<>();
-    wanted.forEach(
-        (name, lines) -> {
-          List<List<String>> existing = configured.serverArguments.getOrDefault(name, List.of());
-          if (!lines.equals(existing) && !(existing.isEmpty() && isDefault(name, lines))) {
-            values.put(name, new Replacement(lines, existing));
-          }
-        });
+    wanted.forEach((name, lines) -> {
+      List<List<String>> existing = configured.serverArguments.getOrDefault(name, List.of());
+      if (!lines.equals(existing) && !(existing.isEmpty() && isDefault(name, lines))) {
+        values.put(name, new Replacement(lines, existing));
+      }
+    });
     return values;
   }
 

@@ -178,11 +178,9 @@ final class StateFileJson {
               "stock-groups",
               "a list of fields",
               text -> Optional.of(List.of(text.split(" "))))
-          .forEach(
-              (master, fields) ->
-                  stock.put(
-                      master,
-                      StockFields.addTo(stock.getOrDefault(master, StockMemory.NONE), fields)));
+          .forEach((master, fields) ->
+              stock.put(
+                  master, StockFields.addTo(stock.getOrDefault(master, StockMemory.NONE), fields)));
       stock.values().removeIf(StockMemory.NONE::equals);
       return stock;
     }

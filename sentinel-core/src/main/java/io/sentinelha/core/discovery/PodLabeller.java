@@ -48,10 +48,8 @@ public final class PodLabeller implements AutoCloseable {
         view.get().primaries().values().stream()
             .filter(p -> p.heldBackBy().isEmpty())
             .filter(p -> !p.isFailingOver() || !p.address().equals(p.node().address()))
-            .map(
-                p ->
-                    new PodLabelClient.Master(
-                        p.name(), p.address().host(), p.configEpoch().value()))
+            .map(p ->
+                new PodLabelClient.Master(p.name(), p.address().host(), p.configEpoch().value()))
             .toList();
     if (masters.isEmpty() || (masters.equals(tried) && System.nanoTime() - dueNanos < 0)) {
       return;

@@ -111,20 +111,19 @@ public record Forecast(
         .filter(node -> writer.equals(Optional.of(node.address())))
         .findFirst()
         .flatMap(node -> group.shortfall(node, isLost))
-        .map(
-            why ->
-                new Forecast(
-                    master,
-                    Outcome.WRITES_REFUSED,
-                    agreeing,
-                    voters,
-                    votes,
-                    needed,
-                    tiltMillis,
-                    obstacle,
-                    peers,
-                    replicas,
-                    why))
+        .map(why ->
+            new Forecast(
+                master,
+                Outcome.WRITES_REFUSED,
+                agreeing,
+                voters,
+                votes,
+                needed,
+                tiltMillis,
+                obstacle,
+                peers,
+                replicas,
+                why))
         .orElse(this);
   }
 

@@ -65,10 +65,8 @@ final class SimulatedNode implements SimulatedParty {
     // An earlier offset, which only the current replicas have reached, replaces the offset log.
     actor.earlier =
         node.history()
-            .map(
-                own ->
-                    new History(
-                        own.id(), own.previousId(), currentFrom(master, own), own.forkedAt()))
+            .map(own ->
+                new History(own.id(), own.previousId(), currentFrom(master, own), own.forkedAt()))
             .map(then -> infoOf(node, node.follows(), false, Optional.of(then), false));
     return actor;
   }
@@ -182,10 +180,8 @@ final class SimulatedNode implements SimulatedParty {
     LinkRequest request = send.request();
     if (request instanceof LinkRequest.Info) {
       return last.filter(info -> reports || promoted)
-          .map(
-              info ->
-                  new Event.InfoAnswered(
-                      send.link(), send.attempt(), Optional.of(report(info, now))));
+          .map(info ->
+              new Event.InfoAnswered(send.link(), send.attempt(), Optional.of(report(info, now))));
     }
     if (request instanceof LinkRequest.ChangeRole change) {
       promoted = change.master().isEmpty();

@@ -40,13 +40,12 @@ public final class WhatIf {
   public static Optional<Forecast> of(
       SupervisorView view, String name, Confirmations.Evidence evidence, long now) {
     return Optional.ofNullable(view.primaries().get(name))
-        .map(
-            master ->
-                master.isFailingOver()
-                    ? underWay(view, master)
-                    : forecast(view, master, Set.of(), now)
-                        .checkingWrites(
-                            new Confirmations(master, evidence, now), master.address()::equals));
+        .map(master ->
+            master.isFailingOver()
+                ? underWay(view, master)
+                : forecast(view, master, Set.of(), now)
+                    .checkingWrites(
+                        new Confirmations(master, evidence, now), master.address()::equals));
   }
 
   static Forecast underWay(SupervisorView view, PrimaryView master) {
@@ -110,16 +109,15 @@ public final class WhatIf {
       return end.verdicts();
     }
     return end.verdicts().stream()
-        .map(
-            usual ->
-                master.replicas().stream()
-                        .filter(replica -> replica.address().equals(usual.replica()))
-                        .anyMatch(replica -> replica.isDown() || replica.priority() == 0)
-                    ? usual
-                    : new Verdict(
-                        usual.replica(),
-                        Verdict.Judgement.PASSED_OVER,
-                        "not shown to have every acknowledged write"))
+        .map(usual ->
+            master.replicas().stream()
+                    .filter(replica -> replica.address().equals(usual.replica()))
+                    .anyMatch(replica -> replica.isDown() || replica.priority() == 0)
+                ? usual
+                : new Verdict(
+                    usual.replica(),
+                    Verdict.Judgement.PASSED_OVER,
+                    "not shown to have every acknowledged write"))
         .toList();
   }
 
@@ -189,12 +187,11 @@ public final class WhatIf {
   private static List<ReplicaForecast> inOrderOf(
       PrimaryView master, List<Verdict> verdicts, long now) {
     return master.replicas().stream()
-        .flatMap(
-            replica ->
-                verdicts.stream()
-                    .filter(verdict -> verdict.replica().equals(replica.address()))
-                    .limit(1)
-                    .map(verdict -> replicaForecast(master, replica, verdict, now)))
+        .flatMap(replica ->
+            verdicts.stream()
+                .filter(verdict -> verdict.replica().equals(replica.address()))
+                .limit(1)
+                .map(verdict -> replicaForecast(master, replica, verdict, now)))
         .toList();
   }
 

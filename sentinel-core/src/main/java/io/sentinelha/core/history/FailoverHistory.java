@@ -267,14 +267,13 @@ public final class FailoverHistory implements AutoCloseable {
   private void trim() {
     Map<String, Integer> counts = new LinkedHashMap<>();
     entries.forEach(e -> counts.merge(e.master(), 1, Integer::sum));
-    entries.removeIf(
-        e -> {
-          boolean tooMany = counts.getOrDefault(e.master(), 0) > bounds.perMaster();
-          if (tooMany) {
-            counts.merge(e.master(), -1, Integer::sum);
-          }
-          return tooMany;
-        });
+    entries.removeIf(e -> {
+      boolean tooMany = counts.getOrDefault(e.master(), 0) > bounds.perMaster();
+      if (tooMany) {
+        counts.merge(e.master(), -1, Integer::sum);
+      }
+      return tooMany;
+    });
     long bytes = entries.stream().mapToLong(e -> e.json().length()).sum();
     int count = entries.size();
     int gone = 0;

@@ -74,8 +74,7 @@ final class ChannelCustomizer implements NettyCustomizer {
     }
     String host = target == null ? "localhost" : target.host(); // The warm-up has no target.
     // Not Lettuce's TLS, which builds a context for every attempt to connect.
-    tls.ifPresent(
-        context ->
-            channel.pipeline().addFirst(TlsFiles.clientHandler(context.get(), channel, host)));
+    tls.ifPresent(context ->
+        channel.pipeline().addFirst(TlsFiles.clientHandler(context.get(), channel, host)));
   }
 }

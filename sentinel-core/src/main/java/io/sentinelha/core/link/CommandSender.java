@@ -51,17 +51,16 @@ record CommandSender(CommandBatcher batcher, Map<String, String> renamed, NodeEr
     String[] arguments = argv.stream().skip(1).toArray(String[]::new);
     AsyncCommand<String, String, List<String>> command =
         command(new StringListOutput(), argv.get(0), arguments);
-    command.onComplete(
-        (value, failure) -> {
-          Optional<String> error =
-              failure instanceof RedisCommandExecutionException
-                  ? Optional.of(withoutArguments(failure))
-                  : Optional.empty();
-          if (error.filter(text -> text.startsWith("ERR ")).isPresent()) {
-            errorLog.permitted(permission(argv.get(0), arguments));
-          }
-          then.accept(new Answer<>(Optional.ofNullable(value), error));
-        });
+    command.onComplete((value, failure) -> {
+      Optional<String> error =
+          failure instanceof RedisCommandExecutionException
+              ? Optional.of(withoutArguments(failure))
+              : Optional.empty();
+      if (error.filter(text -> text.startsWith("ERR ")).isPresent()) {
+        errorLog.permitted(permission(argv.get(0), arguments));
+      }
+      then.accept(new Answer<>(Optional.ofNullable(value), error));
+    });
     batcher.add(command);
   }
 

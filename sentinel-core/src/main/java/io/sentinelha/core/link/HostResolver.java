@@ -103,11 +103,10 @@ final class HostResolver implements AutoCloseable {
     this.listener = listener;
     this.threads =
         Executors.newFixedThreadPool(MAX_THREADS, new DefaultThreadFactory("names", true));
-    remembered.forEach(
-        (host, address) -> {
-          name(host).address = Optional.of(address);
-          name(host).isConfirmed = true;
-        });
+    remembered.forEach((host, address) -> {
+      name(host).address = Optional.of(address);
+      name(host).isConfirmed = true;
+    });
   }
 
   /** Takes the supervisor's directives {@code bind} and {@code bind-source-addr}. */
@@ -252,14 +251,13 @@ final class HostResolver implements AutoCloseable {
   Map<String, String> failures() {
     Map<String, String> all = new HashMap<>();
     synchronized (names) {
-      names.forEach(
-          (host, name) -> {
-            if (name.hasFailed) {
-              all.put(host, name.reason);
-            } else if (name.isAsked && System.nanoTime() - name.askedAt > FRESH_NANOS) {
-              all.put(host, "DNS does not answer");
-            }
-          });
+      names.forEach((host, name) -> {
+        if (name.hasFailed) {
+          all.put(host, name.reason);
+        } else if (name.isAsked && System.nanoTime() - name.askedAt > FRESH_NANOS) {
+          all.put(host, "DNS does not answer");
+        }
+      });
     }
     return all;
   }
@@ -267,12 +265,11 @@ final class HostResolver implements AutoCloseable {
   /** Resolves a name and reports the result to the listener, even if it is cached. */
   void resolveAndReport(String host) {
     find(host)
-        .thenRun(
-            () -> {
-              synchronized (names) {
-                report(host, name(host));
-              }
-            });
+        .thenRun(() -> {
+          synchronized (names) {
+            report(host, name(host));
+          }
+        });
   }
 
   private void ask(String host, Name name) {

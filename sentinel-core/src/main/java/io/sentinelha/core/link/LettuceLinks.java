@@ -200,16 +200,15 @@ public final class LettuceLinks implements AutoCloseable {
   private void connect(LinkConnection conversation, Runnable then) {
     resolver
         .find(conversation.effect().address())
-        .thenAccept(
-            address -> {
-              if (address.isPresent()) {
-                conversation.resolved(address.get());
-                connect(conversation, address.get(), then);
-              } else {
-                conversation.unresolved();
-                then.run();
-              }
-            });
+        .thenAccept(address -> {
+          if (address.isPresent()) {
+            conversation.resolved(address.get());
+            connect(conversation, address.get(), then);
+          } else {
+            conversation.unresolved();
+            then.run();
+          }
+        });
   }
 
   private void connect(LinkConnection conversation, String host, Runnable then) {
@@ -217,17 +216,16 @@ public final class LettuceLinks implements AutoCloseable {
     conversation.expireAfter(resources.timer(), effect.timeoutMillis(), this::ioBarrier);
     customizer
         .listening(conversation.earlyErrors(), effect, () -> connect(effect, host))
-        .whenComplete(
-            (connection, failure) -> {
-              if (connection != null) {
-                resolver.reached(effect.address().host());
-                conversation.connected(connection);
-              } else {
-                resolver.missed(effect.address());
-                conversation.failed(failure);
-              }
-              then.run();
-            });
+        .whenComplete((connection, failure) -> {
+          if (connection != null) {
+            resolver.reached(effect.address().host());
+            conversation.connected(connection);
+          } else {
+            resolver.missed(effect.address());
+            conversation.failed(failure);
+          }
+          then.run();
+        });
   }
 
   /** Turns the exception that Lettuce throws during shutdown into a failed future. */

@@ -29,9 +29,8 @@ final class PermissionProbe {
                 .error()
                 .filter(
                     error -> error.startsWith("NOPERM") || error.startsWith("ERR unknown command"))
-                .ifPresent(
-                    error ->
-                        refused.accept("it refuses SLAVEOF, so it cannot be demoted: " + error)),
+                .ifPresent(error ->
+                    refused.accept("it refuses SLAVEOF, so it cannot be demoted: " + error)),
         "SLAVEOF",
         NOTHING,
         NOTHING);

@@ -427,11 +427,9 @@ final class RequestWriter {
     // A server without the directive has nothing to correct.
     boolean reads = !"no".equals(values.get(SYNC_READS));
     Optional<Guard> guard =
-        replicas.flatMap(
-            n ->
-                lag.map(
-                    seconds ->
-                        effective(n, seconds).withSyncReplicas(synced).withSyncReads(reads)));
+        replicas.flatMap(n ->
+            lag.map(
+                seconds -> effective(n, seconds).withSyncReplicas(synced).withSyncReads(reads)));
     return new Event.GuardRead(link, attempt, guard);
   }
 

@@ -179,24 +179,22 @@ public final class Membership implements AutoCloseable {
   public void open() throws IOException {
     bus.open();
     fileWriter.start();
-    act(
-        cluster -> {
-          installer.install(cluster.roster(), cluster.saved().isOut());
-          host.feed(new Event.Voters(electorate(cluster)));
-        });
+    act(cluster -> {
+      installer.install(cluster.roster(), cluster.saved().isOut());
+      host.feed(new Event.Voters(electorate(cluster)));
+    });
     discovery.start();
   }
 
   /** Must be called every 100 ms, from any thread. */
   public void tick() {
-    act(
-        cluster -> {
-          cluster.tick(clock.getAsLong());
-          if (++ticks % TICKS_PER_SECOND == 0) {
-            cluster.observeVoters(clock.getAsLong(), plainVoters());
-            transport.dropIdle(clock.getAsLong());
-          }
-        });
+    act(cluster -> {
+      cluster.tick(clock.getAsLong());
+      if (++ticks % TICKS_PER_SECOND == 0) {
+        cluster.observeVoters(clock.getAsLong(), plainVoters());
+        transport.dropIdle(clock.getAsLong());
+      }
+    });
   }
 
   /** The ids of the live peers that vote without a roster, such as Redis Sentinels. */
@@ -225,11 +223,10 @@ public final class Membership implements AutoCloseable {
 
   /** Applies values that have passed {@link #validateOption}. */
   public void changeOptions(Map<String, String> values) {
-    act(
-        cluster -> {
-          settings = RuntimeClusterSettings.change(settings, values);
-          cluster.setPolicy(rules(settings));
-        });
+    act(cluster -> {
+      settings = RuntimeClusterSettings.change(settings, values);
+      cluster.setPolicy(rules(settings));
+    });
   }
 
   /** The most recent status snapshot. */
@@ -248,11 +245,10 @@ public final class Membership implements AutoCloseable {
   }
 
   private void act(Consumer<ClusterNode> action) {
-    host.execute(
-        () -> {
-          action.accept(node);
-          settle();
-        });
+    host.execute(() -> {
+      action.accept(node);
+      settle();
+    });
   }
 
   /** Applies decisions locally at once, and holds outgoing effects until the state is on disk. */
@@ -292,17 +288,16 @@ public final class Membership implements AutoCloseable {
   }
 
   private void saved(long done, String failure) {
-    host.execute(
-        () -> {
-          if (failure.isEmpty()) {
-            savedVersion = Math.max(savedVersion, done);
-            isFailing = false;
-            release();
-          } else if (!isFailing) {
-            isFailing = true;
-            warn("-cluster-save-failed", "reason=" + TextValidator.quoted(failure));
-          }
-        });
+    host.execute(() -> {
+      if (failure.isEmpty()) {
+        savedVersion = Math.max(savedVersion, done);
+        isFailing = false;
+        release();
+      } else if (!isFailing) {
+        isFailing = true;
+        warn("-cluster-save-failed", "reason=" + TextValidator.quoted(failure));
+      }
+    });
   }
 
   private void release() {
@@ -389,12 +384,11 @@ public final class Membership implements AutoCloseable {
   }
 
   private void command(Consumer<Outcome> then, ObjLongConsumer<ClusterNode> command) {
-    act(
-        cluster -> {
-          long id = ++lastCommand;
-          commands.put(id, then);
-          command.accept(cluster, id);
-        });
+    act(cluster -> {
+      long id = ++lastCommand;
+      commands.put(id, then);
+      command.accept(cluster, id);
+    });
   }
 
   @Override

@@ -83,11 +83,9 @@ final class SharedMasters {
   static SortedMap<String, String> alike(Map<String, String> own, Map<String, String> other) {
     Set<String> differing =
         own.keySet().stream()
-            .filter(
-                key ->
-                    !other.containsKey(key)
-                        || (key.equals(nameIn(key))
-                            && !Objects.equals(own.get(key), other.get(key))))
+            .filter(key ->
+                !other.containsKey(key)
+                    || (key.equals(nameIn(key)) && !Objects.equals(own.get(key), other.get(key))))
             .map(SharedMasters::nameIn)
             .collect(Collectors.toSet());
     SortedMap<String, String> kept = new TreeMap<>(own);

@@ -76,11 +76,10 @@ final class ObjectCodec {
               .flatMap(declaring -> Stream.of(declaring.getDeclaredFields()))
               .filter(field -> (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0)
               .sorted(Comparator.comparing(Field::getName))
-              .forEach(
-                  field -> {
-                    field.setAccessible(true);
-                    layout.put(field, codecs.of(field.getGenericType()));
-                  });
+              .forEach(field -> {
+                field.setAccessible(true);
+                layout.put(field, codecs.of(field.getGenericType()));
+              });
           return layout;
         });
   }

@@ -390,12 +390,11 @@ public final class Replay {
   }
 
   private void noteUnended() {
-    unended.ifPresent(
-        name ->
-            notes.add(
-                name
-                    + ": the recording ends without an end mark; the supervisor is still"
-                    + " recording or stopped abruptly, so its last events may be missing"));
+    unended.ifPresent(name ->
+        notes.add(
+            name
+                + ": the recording ends without an end mark; the supervisor is still"
+                + " recording or stopped abruptly, so its last events may be missing"));
     unended = Optional.empty();
   }
 }

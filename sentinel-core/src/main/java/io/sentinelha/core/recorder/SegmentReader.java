@@ -87,18 +87,16 @@ final class SegmentReader {
           .flatMap(kind -> decode(() -> RecordingSchema.parse(in.text())));
     }
     return RecordingSchema.released(header.fingerprint())
-        .or(
-            () ->
-                damaged("its format was never released; read it with the build that recorded it"));
+        .or(() ->
+            damaged("its format was never released; read it with the build that recorded it"));
   }
 
   /** Loads the checkpoint, which follows the schema. Only for a recording of this engine. */
   Optional<SupervisorEngine> engine(TypeCodecs shapes, RandomGenerator random) {
     Optional<SupervisorEngine> engine =
         read(SegmentFormat.CHECKPOINT)
-            .flatMap(
-                kind ->
-                    decode(() -> (SupervisorEngine) shapes.of(SupervisorEngine.class).read(in)));
+            .flatMap(kind ->
+                decode(() -> (SupervisorEngine) shapes.of(SupervisorEngine.class).read(in)));
     engine.ifPresent(restored -> restored.restoredWith(random));
     in.clearTables();
     return engine;

@@ -49,13 +49,12 @@ final class CauseLookup implements AutoCloseable {
   /** Call it after the record was added to the history. Does not block. */
   void recorded(Account account) {
     if (account.cause() == Account.Cause.UNSEEN && account.outcome() != Account.Outcome.UNDER_WAY) {
-      thread.execute(
-          () -> {
-            if (wanted.add(account.id())) {
-              // Not yet: the leader may hold the clients' writes until the peers have replied.
-              askAfter(Timings.PROPAGATION, account, ROUNDS);
-            }
-          });
+      thread.execute(() -> {
+        if (wanted.add(account.id())) {
+          // Not yet: the leader may hold the clients' writes until the peers have replied.
+          askAfter(Timings.PROPAGATION, account, ROUNDS);
+        }
+      });
     }
   }
 

@@ -113,27 +113,25 @@ final class ClientListener implements AutoCloseable {
     List<String> limits = new ArrayList<>();
     clients
         .outputLimits()
-        .forEach(
-            (kind, limit) ->
-                limits.addAll(
-                    List.of(
-                        kind.name().toLowerCase(Locale.ROOT),
-                        Long.toString(limit.hardBytes()),
-                        Long.toString(limit.softBytes()),
-                        Long.toString(limit.softTime().toSeconds()))));
+        .forEach((kind, limit) ->
+            limits.addAll(
+                List.of(
+                    kind.name().toLowerCase(Locale.ROOT),
+                    Long.toString(limit.hardBytes()),
+                    Long.toString(limit.softBytes()),
+                    Long.toString(limit.softTime().toSeconds()))));
     set("client-output-buffer-limit", limits);
   }
 
   private void rename(Clients clients) {
     clients
         .renamedCommands()
-        .forEach(
-            (from, to) -> {
-              // A data server's commands may be renamed in a shared file; they do not exist here.
-              if (server.commands().named(from) != null) {
-                set("rename-command", List.of(from, to));
-              }
-            });
+        .forEach((from, to) -> {
+          // A data server's commands may be renamed in a shared file; they do not exist here.
+          if (server.commands().named(from) != null) {
+            set("rename-command", List.of(from, to));
+          }
+        });
   }
 
   private void configureUsers() {
@@ -142,12 +140,11 @@ final class ClientListener implements AutoCloseable {
     settings
         .users()
         .rules()
-        .forEach(
-            (name, rules) -> {
-              List<String> words = new ArrayList<>(List.of(name));
-              words.addAll(rules);
-              set("user", words);
-            });
+        .forEach((name, rules) -> {
+          List<String> words = new ArrayList<>(List.of(name));
+          words.addAll(rules);
+          set("user", words);
+        });
     settings
         .users()
         .file()
@@ -183,11 +180,10 @@ final class ClientListener implements AutoCloseable {
             && !settings.tls().directives().containsKey("tls-auth-clients");
     return (!needsCertificate || settings.metrics().tls())
         && server.acl().definitions().stream()
-            .anyMatch(
-                user ->
-                    user.get(0).equals("default")
-                        && user.containsAll(List.of("on", "nopass", "+@all"))
-                        && user.stream().noneMatch(rule -> rule.startsWith("-")));
+            .anyMatch(user ->
+                user.get(0).equals("default")
+                    && user.containsAll(List.of("on", "nopass", "+@all"))
+                    && user.stream().noneMatch(rule -> rule.startsWith("-")));
   }
 
   /** Counts the clients for {@link #limitFinding}. Server thread only. */

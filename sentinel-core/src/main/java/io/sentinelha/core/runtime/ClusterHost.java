@@ -64,25 +64,21 @@ record ClusterHost(
     if (isNew && address.isReachable()) {
       links
           .lookUp(address.host())
-          .thenAccept(
-              found ->
-                  found.ifPresent(
-                      host ->
-                          loop.execute(() -> introduce(id, new Endpoint(host, address.port())))));
+          .thenAccept(found ->
+              found.ifPresent(
+                  host -> loop.execute(() -> introduce(id, new Endpoint(host, address.port())))));
     }
   }
 
   private void introduce(String id, Endpoint address) {
     loop.view()
         .primaries()
-        .forEach(
-            (name, master) -> {
-              if (master.peers().stream().noneMatch(peer -> peer.runId().equals(id))) {
-                HelloMessage hello =
-                    new HelloMessage(address, id, 0, name, master.node().address(), 0);
-                loop.feed(new Event.HelloTold(hello.format()));
-              }
-            });
+        .forEach((name, master) -> {
+          if (master.peers().stream().noneMatch(peer -> peer.runId().equals(id))) {
+            HelloMessage hello = new HelloMessage(address, id, 0, name, master.node().address(), 0);
+            loop.feed(new Event.HelloTold(hello.format()));
+          }
+        });
   }
 
   @Override

@@ -98,20 +98,19 @@ record ClusterWideCommands(
     SupervisorView now = view.get();
     List<DurableState.Primary> masters = new ArrayList<>();
     now.primaries()
-        .forEach(
-            (name, master) -> {
-              if (watched.isEmpty() || watched.contains(name)) {
-                masters.add(
-                    new DurableState.Primary(
-                        name,
-                        master.node().address(),
-                        Epoch.ZERO,
-                        Epoch.ZERO,
-                        master.settings(),
-                        List.of(),
-                        List.of()));
-              }
-            });
+        .forEach((name, master) -> {
+          if (watched.isEmpty() || watched.contains(name)) {
+            masters.add(
+                new DurableState.Primary(
+                    name,
+                    master.node().address(),
+                    Epoch.ZERO,
+                    Epoch.ZERO,
+                    master.settings(),
+                    List.of(),
+                    List.of()));
+          }
+        });
     DurableState state = new DurableState(now.myId(), Epoch.ZERO, now.identity(), masters);
     SupervisorEngine trial = new SupervisorEngine(state, 0, new SplittableRandom(), 0);
     return trial.step(0, event).stream()

@@ -141,15 +141,13 @@ final class DriftProbe {
     Map<Outcome, List<PrimaryView>> byOutcome =
         new TreeMap<>(groups.stream().collect(Collectors.groupingBy(this::outcome)));
     List<PrimaryView> due = new ArrayList<>();
-    byOutcome.forEach(
-        (outcome, alike) -> {
-          long age =
-              outcome == Outcome.CLEAN ? maxAgeMillis : Math.min(maxAgeMillis, RECHECK_MILLIS);
-          alike.stream()
-              .filter(group -> !unfinished.containsKey(group.name()))
-              .filter(group -> !wasRead(group, scaled(age, alike.size())))
-              .forEach(due::add);
-        });
+    byOutcome.forEach((outcome, alike) -> {
+      long age = outcome == Outcome.CLEAN ? maxAgeMillis : Math.min(maxAgeMillis, RECHECK_MILLIS);
+      alike.stream()
+          .filter(group -> !unfinished.containsKey(group.name()))
+          .filter(group -> !wasRead(group, scaled(age, alike.size())))
+          .forEach(due::add);
+    });
     return due;
   }
 
@@ -206,21 +204,20 @@ final class DriftProbe {
             answered::add,
             onFailure,
             (master, replicas) -> judge(group, drift, master, replicas))
-        .thenAccept(
-            findings ->
-                results.put(
-                    group.name(),
-                    new Result(
-                        at,
-                        addresses(group),
-                        silent,
-                        answered,
-                        new RefusedReadings(drift.commands(), drift.accepted())
-                            .of(
-                                refusals,
-                                one -> answered.contains(new Query(one.node(), one.command()))),
-                        group.settings().acceptedDifferences(),
-                        findings)));
+        .thenAccept(findings ->
+            results.put(
+                group.name(),
+                new Result(
+                    at,
+                    addresses(group),
+                    silent,
+                    answered,
+                    new RefusedReadings(drift.commands(), drift.accepted())
+                        .of(
+                            refusals,
+                            one -> answered.contains(new Query(one.node(), one.command()))),
+                    group.settings().acceptedDifferences(),
+                    findings)));
   }
 
   private Set<Query> answeredBefore(PrimaryView group) {
@@ -314,11 +311,10 @@ final class DriftProbe {
       return CompletableFuture.completedFuture(List.of());
     }
     return CompletableFuture.allOf(asked.toArray(CompletableFuture<?>[]::new))
-        .thenApplyAsync(
-            done -> {
-              List<NodeReplies> all = asked.stream().map(CompletableFuture::join).toList();
-              return comparison.apply(all.get(0), all.subList(1, all.size()));
-            });
+        .thenApplyAsync(done -> {
+          List<NodeReplies> all = asked.stream().map(CompletableFuture::join).toList();
+          return comparison.apply(all.get(0), all.subList(1, all.size()));
+        });
   }
 
   private CompletableFuture<NodeReplies> ask(
@@ -349,15 +345,14 @@ final class DriftProbe {
       NodeView node, List<String> command, Consumer<Query> onAnswer, Consumer<Refusal> onFailure) {
     return nodes
         .ask(node, command)
-        .thenApply(
-            answer -> {
-              if (answer.value().isEmpty()) {
-                onFailure.accept(
-                    new Refusal(node.address(), command.get(0), answer.error().orElse("")));
-              } else {
-                onAnswer.accept(new Query(node.address(), command.get(0)));
-              }
-              return answer.value().orElse(List.of());
-            });
+        .thenApply(answer -> {
+          if (answer.value().isEmpty()) {
+            onFailure.accept(
+                new Refusal(node.address(), command.get(0), answer.error().orElse("")));
+          } else {
+            onAnswer.accept(new Query(node.address(), command.get(0)));
+          }
+          return answer.value().orElse(List.of());
+        });
   }
 }

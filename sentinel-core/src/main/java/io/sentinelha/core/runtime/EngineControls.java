@@ -26,11 +26,10 @@ record EngineControls(EngineGateway engine, SwitchoverPlanner planner) implement
       String name, Optional<Endpoint> to, long timeoutMillis) {
     return planner
         .check(name, TargetRequest.of(to))
-        .thenCompose(
-            plan ->
-                plan.isRefused()
-                    ? CompletableFuture.completedFuture(Optional.of(explain(plan)))
-                    : switchover(name, plan.target(), timeoutMillis));
+        .thenCompose(plan ->
+            plan.isRefused()
+                ? CompletableFuture.completedFuture(Optional.of(explain(plan)))
+                : switchover(name, plan.target(), timeoutMillis));
   }
 
   private static String explain(SwitchoverPlan refused) {

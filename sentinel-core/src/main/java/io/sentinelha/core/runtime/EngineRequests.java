@@ -37,12 +37,11 @@ final class EngineRequests implements EngineGateway {
     if (cluster.isPresent() && ClusterWideCommands.isClusterWide(request.apply(0))) {
       // Decide on the engine thread, which knows the currently monitored masters.
       loop.get()
-          .execute(
-              () -> {
-                if (!cluster.get().propose(request.apply(0), then)) {
-                  toEngine(request, then);
-                }
-              });
+          .execute(() -> {
+            if (!cluster.get().propose(request.apply(0), then)) {
+              toEngine(request, then);
+            }
+          });
     } else {
       toEngine(request, then);
     }

@@ -65,34 +65,32 @@ record HandshakeProbe(EventLoopGroup threads, TlsSettings tls, Optional<String> 
     channel.pipeline().addLast(handler, reply);
     handler
         .handshakeFuture()
-        .addListener(
-            done -> {
-              Throwable cause = done.cause();
+        .addListener(done -> {
+          Throwable cause = done.cause();
 
-              if (done.isSuccess()) {
-                Handshake accepted =
-                    new Handshake(tls.files().path(chain(handler)), Optional.empty());
-                channel
-                    .closeFuture()
-                    .addListener(closed -> then.accept(reply.refusal.orElse(accepted)));
-                // In a later task, so that the last handshake message is sent first.
-                channel
-                    .eventLoop()
-                    .execute(() -> channel.writeAndFlush(Unpooled.copiedBuffer(QUIT, UTF_8)));
-                channel
-                    .eventLoop()
-                    .schedule(
-                        () -> reply.end(channel, Optional.empty()),
-                        CONNECT_MILLIS,
-                        TimeUnit.MILLISECONDS);
-                return;
-              }
-              if (cause instanceof SSLHandshakeException
-                  && !(cause instanceof SslHandshakeTimeoutException)) {
-                then.accept(failure(cause));
-              }
-              channel.eventLoop().execute(channel::close);
-            });
+          if (done.isSuccess()) {
+            Handshake accepted = new Handshake(tls.files().path(chain(handler)), Optional.empty());
+            channel
+                .closeFuture()
+                .addListener(closed -> then.accept(reply.refusal.orElse(accepted)));
+            // In a later task, so that the last handshake message is sent first.
+            channel
+                .eventLoop()
+                .execute(() -> channel.writeAndFlush(Unpooled.copiedBuffer(QUIT, UTF_8)));
+            channel
+                .eventLoop()
+                .schedule(
+                    () -> reply.end(channel, Optional.empty()),
+                    CONNECT_MILLIS,
+                    TimeUnit.MILLISECONDS);
+            return;
+          }
+          if (cause instanceof SSLHandshakeException
+              && !(cause instanceof SslHandshakeTimeoutException)) {
+            then.accept(failure(cause));
+          }
+          channel.eventLoop().execute(channel::close);
+        });
   }
 
   private static Handshake failure(Throwable cause) {

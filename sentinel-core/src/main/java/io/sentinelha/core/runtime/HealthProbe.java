@@ -82,14 +82,13 @@ final class HealthProbe {
   private static SupervisorView withVoters(SupervisorView view, Map<Endpoint, String> infos) {
     Map<Endpoint, Boolean> abstains = new HashMap<>();
     Set<Endpoint> inTilt = new HashSet<>();
-    infos.forEach(
-        (peer, info) -> {
-          Voting voting = NodeFacts.parse(info).voting();
-          abstains.put(peer, voting.abstains());
-          if (voting.isInTilt()) {
-            inTilt.add(peer);
-          }
-        });
+    infos.forEach((peer, info) -> {
+      Voting voting = NodeFacts.parse(info).voting();
+      abstains.put(peer, voting.abstains());
+      if (voting.isInTilt()) {
+        inTilt.add(peer);
+      }
+    });
     return view.withAbstentions(abstains).withPeersInTilt(inTilt);
   }
 
@@ -174,14 +173,12 @@ final class HealthProbe {
     Map<Endpoint, CompletableFuture<Reply>> asked = new HashMap<>();
     targets.distinct().forEach(to -> asked.put(to, reply(new Query(to, command), maxAgeMillis)));
     return CompletableFuture.allOf(asked.values().toArray(CompletableFuture<?>[]::new))
-        .thenApply(
-            done -> {
-              Map<Endpoint, T> values = new HashMap<>();
-              asked.forEach(
-                  (to, reply) ->
-                      reply.join().value().flatMap(parser).ifPresent(v -> values.put(to, v)));
-              return values;
-            });
+        .thenApply(done -> {
+          Map<Endpoint, T> values = new HashMap<>();
+          asked.forEach((to, reply) ->
+              reply.join().value().flatMap(parser).ifPresent(v -> values.put(to, v)));
+          return values;
+        });
   }
 
   private CompletableFuture<Reply> reply(Query query, long maxAgeMillis) {

@@ -137,11 +137,10 @@ final class LiveOverview implements Overview, AutoCloseable {
     boolean isAwaited = view().primaries().size() <= MAX_REFRESHED;
     CompletableFuture<Answer<List<String>>> reply = probe.get().ask(node, command);
     return command.get(0).equals("CONFIG")
-        ? reply.thenCompose(
-            answer ->
-                process
-                    .onSettings(node.address(), answer.value().orElse(List.of()), isAwaited)
-                    .thenApply(any -> answer))
+        ? reply.thenCompose(answer ->
+            process
+                .onSettings(node.address(), answer.value().orElse(List.of()), isAwaited)
+                .thenApply(any -> answer))
         : reply;
   }
 
@@ -300,11 +299,10 @@ final class LiveOverview implements Overview, AutoCloseable {
   private CompletableFuture<Optional<StopVerdict>> canStop(
       String name, Optional<Endpoint> node, long asked) {
     return afterInfo(List.of(name), () -> judge(name, node, asked))
-        .thenCompose(
-            judged ->
-                judged.isFinal()
-                    ? CompletableFuture.completedFuture(judged.verdict())
-                    : afterFreshness().thenCompose(any -> canStop(name, node, asked)));
+        .thenCompose(judged ->
+            judged.isFinal()
+                ? CompletableFuture.completedFuture(judged.verdict())
+                : afterFreshness().thenCompose(any -> canStop(name, node, asked)));
   }
 
   private record Judged(Optional<StopVerdict> verdict, boolean isFinal) {}
@@ -381,11 +379,9 @@ final class LiveOverview implements Overview, AutoCloseable {
         name,
         seen ->
             Optional.ofNullable(seen.view().primaries().get(name))
-                .map(
-                    master ->
-                        new ZoneLoss(
-                                seen.view(), master, zone, evidence(seen.view(), name), seen.at())
-                            .fields()));
+                .map(master ->
+                    new ZoneLoss(seen.view(), master, zone, evidence(seen.view(), name), seen.at())
+                        .fields()));
   }
 
   @Override
@@ -423,16 +419,15 @@ final class LiveOverview implements Overview, AutoCloseable {
     long asked = clock.getAsLong();
     CompletableFuture<T> coming = new CompletableFuture<>();
     try {
-      background.execute(
-          () -> {
-            try {
-              awaitInfo(names, asked);
-              coming.complete(answer.get());
-            } catch (RuntimeException e) {
-              log.atError().setCause(e).log("a status or forecast could not be made");
-              coming.completeExceptionally(e);
-            }
-          });
+      background.execute(() -> {
+        try {
+          awaitInfo(names, asked);
+          coming.complete(answer.get());
+        } catch (RuntimeException e) {
+          log.atError().setCause(e).log("a status or forecast could not be made");
+          coming.completeExceptionally(e);
+        }
+      });
     } catch (RejectedExecutionException e) {
       coming.completeExceptionally(e);
     }

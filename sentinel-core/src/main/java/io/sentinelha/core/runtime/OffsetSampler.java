@@ -27,13 +27,11 @@ final class OffsetSampler {
     for (PrimaryView master : masters) {
       NodeView node = master.node();
       node.history()
-          .ifPresent(
-              own ->
-                  logs.compute(
-                      master.name(),
-                      (name, log) ->
-                          (log == null ? OffsetLog.EMPTY : log)
-                              .with(own, node.infoAt(), KEPT_MILLIS)));
+          .ifPresent(own ->
+              logs.compute(
+                  master.name(),
+                  (name, log) ->
+                      (log == null ? OffsetLog.EMPTY : log).with(own, node.infoAt(), KEPT_MILLIS)));
     }
     return Collections.unmodifiableMap(logs);
   }

@@ -95,15 +95,14 @@ record PrecheckProbe(
     }
     var unused =
         ask.apply(node, words)
-            .thenAccept(
-                answer -> {
-                  if (node.isDown() || !answer.equals(Answer.none())) {
-                    reply.complete(answer);
-                  } else {
-                    CompletableFuture.delayedExecutor(RETRY_MILLIS, TimeUnit.MILLISECONDS)
-                        .execute(() -> askUntilAnswered(node, words, reply));
-                  }
-                });
+            .thenAccept(answer -> {
+              if (node.isDown() || !answer.equals(Answer.none())) {
+                reply.complete(answer);
+              } else {
+                CompletableFuture.delayedExecutor(RETRY_MILLIS, TimeUnit.MILLISECONDS)
+                    .execute(() -> askUntilAnswered(node, words, reply));
+              }
+            });
   }
 
   private static <T> CompletableFuture<List<T>> all(List<CompletableFuture<T>> parts) {

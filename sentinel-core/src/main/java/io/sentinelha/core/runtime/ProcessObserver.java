@@ -87,11 +87,9 @@ record ProcessObserver(
     listener.get().limitFinding().ifPresent(findings::add);
     membership
         .get()
-        .ifPresent(
-            m ->
-                findings.addAll(
-                    ClusterFindings.of(
-                        m.status(), m.unreachable(), m.discoveryError(), connection)));
+        .ifPresent(m ->
+            findings.addAll(
+                ClusterFindings.of(m.status(), m.unreachable(), m.discoveryError(), connection)));
     Observations.Network network =
         new Observations.Network(
             now,

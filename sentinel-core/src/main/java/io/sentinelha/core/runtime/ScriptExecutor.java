@@ -86,12 +86,11 @@ final class ScriptExecutor implements AutoCloseable {
   /** Thread-safe; never blocks. */
   void run(Effect.RunScript effect) {
     long deadline = clock.getAsLong() + FILE_WAIT_MILLIS;
-    later(
-        () -> {
-          awaitFile.accept(deadline - clock.getAsLong());
-          queue.add(effect, clock.getAsLong());
-          startWhatIsDue();
-        });
+    later(() -> {
+      awaitFile.accept(deadline - clock.getAsLong());
+      queue.add(effect, clock.getAsLong());
+      startWhatIsDue();
+    });
   }
 
   /** The running and queued scripts, oldest first. */
@@ -219,9 +218,8 @@ final class ScriptExecutor implements AutoCloseable {
     long now = clock.getAsLong();
     queue
         .ended(job, status, now)
-        .ifPresent(
-            details ->
-                announcer.accept(new Notice(Notice.Level.WARNING, "-script-error", details)));
+        .ifPresent(details ->
+            announcer.accept(new Notice(Notice.Level.WARNING, "-script-error", details)));
     startWhatIsDue();
   }
 

@@ -106,14 +106,13 @@ final class ScriptQueue {
 
   synchronized List<PendingScript> pending(long now) {
     return jobs.stream()
-        .map(
-            job ->
-                new PendingScript(
-                    job.script.command(),
-                    job.isRunning,
-                    job.pid,
-                    Math.max(0, job.isRunning ? now - job.since : job.since - now),
-                    job.runs))
+        .map(job ->
+            new PendingScript(
+                job.script.command(),
+                job.isRunning,
+                job.pid,
+                Math.max(0, job.isRunning ? now - job.since : job.since - now),
+                job.runs))
         .toList();
   }
 }

@@ -156,10 +156,8 @@ final class SelfCheck {
   }
 
   private static Stream<Endpoint> addresses(Stream<PrimaryView> groups) {
-    return groups.flatMap(
-        m ->
-            Stream.concat(
-                m.nodes().map(NodeView::address), m.peers().stream().map(PeerView::address)));
+    return groups.flatMap(m ->
+        Stream.concat(m.nodes().map(NodeView::address), m.peers().stream().map(PeerView::address)));
   }
 
   private static boolean isSwapped() {

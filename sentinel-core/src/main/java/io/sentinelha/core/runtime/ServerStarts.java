@@ -36,10 +36,8 @@ final class ServerStarts {
       var unused =
           nodes
               .ask(node, ROLE_AND_CALLS)
-              .thenAccept(
-                  reply ->
-                      reply.ifPresent(
-                          lines -> judge(node, NodeInfo.parse(String.join("", lines)))));
+              .thenAccept(reply ->
+                  reply.ifPresent(lines -> judge(node, NodeInfo.parse(String.join("", lines)))));
     }
   }
 

@@ -339,16 +339,15 @@ public final class Supervisor implements AutoCloseable {
       master
           .pause()
           .filter(pause -> pause.until() > wall)
-          .ifPresent(
-              pause ->
-                  loop.post(
-                      new Event.PauseFailovers(
-                          0,
-                          master.name(),
-                          pause.until() - wall,
-                          wall,
-                          pause.stamp(),
-                          pause.reason())));
+          .ifPresent(pause ->
+              loop.post(
+                  new Event.PauseFailovers(
+                      0,
+                      master.name(),
+                      pause.until() - wall,
+                      wall,
+                      pause.stamp(),
+                      pause.reason())));
     }
   }
 

@@ -87,17 +87,16 @@ final class SwitchoverPlanner {
     CompletableFuture<Optional<List<String>>> info = new CompletableFuture<>();
     nodes.get().send(master.address(), List.of("INFO", "replication"), info::complete);
     info.completeOnTimeout(Optional.empty(), INFO_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
-        .thenAccept(
-            reply -> {
-              if (NodeFacts.parse(String.join("\n", reply.orElse(List.of())))
-                  .handover()
-                  .millisLeft()
-                  .isPresent()) {
-                handOver(request, asked);
-              } else {
-                stopping.remove(request.link());
-              }
-            });
+        .thenAccept(reply -> {
+          if (NodeFacts.parse(String.join("\n", reply.orElse(List.of())))
+              .handover()
+              .millisLeft()
+              .isPresent()) {
+            handOver(request, asked);
+          } else {
+            stopping.remove(request.link());
+          }
+        });
   }
 
   /** Runs the checks on the group's nodes, and plans with their results. Never blocks. */
@@ -118,14 +117,13 @@ final class SwitchoverPlanner {
         request.to().isPresent()
             ? CompletableFuture.completedFuture(Optional.empty())
             : confirmations(request.name());
-    known.thenAccept(
-        group ->
-            engine.accept(
-                new Event.Switchover(
-                    request.requestId(),
-                    request.name(),
-                    uncheckedTarget(request.to(), group),
-                    request.timeoutMillis())));
+    known.thenAccept(group ->
+        engine.accept(
+            new Event.Switchover(
+                request.requestId(),
+                request.name(),
+                uncheckedTarget(request.to(), group),
+                request.timeoutMillis())));
   }
 
   /** Waits while the master could not stop, but not beyond its patience: it stops in any case. */
@@ -145,20 +143,19 @@ final class SwitchoverPlanner {
             List.of("PUBLISH", HelloMessage.CHANNEL, wanted.waitMessage()),
             reply -> {});
     confirmations(wanted.primaryName())
-        .thenAccept(
-            group -> {
-              if (group.filter(g -> isWorthWaiting(g, asked)).isPresent()) {
-                LiveOverview.afterFreshness().thenRun(() -> handOver(request, asked));
-                return;
-              }
-              group.map(this::verdict).filter(StopVerdict::isNo).ifPresent(no -> warn(wanted, no));
-              stopping.remove(request.link());
-              engine.accept(
-                  new Event.PrimaryLeaves(
-                      request.link(),
-                      request.attempt(),
-                      wanted.withTarget(uncheckedTarget(Optional.empty(), group))));
-            });
+        .thenAccept(group -> {
+          if (group.filter(g -> isWorthWaiting(g, asked)).isPresent()) {
+            LiveOverview.afterFreshness().thenRun(() -> handOver(request, asked));
+            return;
+          }
+          group.map(this::verdict).filter(StopVerdict::isNo).ifPresent(no -> warn(wanted, no));
+          stopping.remove(request.link());
+          engine.accept(
+              new Event.PrimaryLeaves(
+                  request.link(),
+                  request.attempt(),
+                  wanted.withTarget(uncheckedTarget(Optional.empty(), group))));
+        });
   }
 
   /**

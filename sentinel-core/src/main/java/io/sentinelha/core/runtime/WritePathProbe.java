@@ -96,10 +96,8 @@ final class WritePathProbe {
     return CompletableFuture.allOf(
         groups.stream()
             .filter(group -> group.stock().isPresent())
-            .map(
-                group ->
-                    writers.refresh(
-                        group, proxies(group), Math.max(MIN_CENSUS_MILLIS, maxAgeMillis)))
+            .map(group ->
+                writers.refresh(group, proxies(group), Math.max(MIN_CENSUS_MILLIS, maxAgeMillis)))
             .toArray(CompletableFuture<?>[]::new));
   }
 

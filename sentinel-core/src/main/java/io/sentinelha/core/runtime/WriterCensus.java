@@ -54,14 +54,12 @@ final class WriterCensus {
               now,
               group.address(),
               read(group)
-                  .thenAccept(
-                      writers ->
-                          writers
-                              .flatMap(all -> direct(all, group.proxies(), proxies))
-                              .ifPresentOrElse(
-                                  hosts ->
-                                      counts.put(group.name(), new Count(group.address(), hosts)),
-                                  () -> counts.remove(group.name()))));
+                  .thenAccept(writers ->
+                      writers
+                          .flatMap(all -> direct(all, group.proxies(), proxies))
+                          .ifPresentOrElse(
+                              hosts -> counts.put(group.name(), new Count(group.address(), hosts)),
+                              () -> counts.remove(group.name()))));
       readings.put(group.name(), last);
     }
     return last.done;

@@ -73,12 +73,11 @@ public record StateDelta(Epoch currentEpoch, List<Master> masters) {
     before.primaries().forEach(master -> byName.put(master.name(), master));
     return before.currentEpoch().isAfter(after.currentEpoch())
         || after.primaries().stream()
-            .anyMatch(
-                is -> {
-                  Primary was = byName.getOrDefault(is.name(), is);
-                  return was.configEpoch().isAfter(is.configEpoch())
-                      || was.leaderEpoch().isAfter(is.leaderEpoch());
-                });
+            .anyMatch(is -> {
+              Primary was = byName.getOrDefault(is.name(), is);
+              return was.configEpoch().isAfter(is.configEpoch())
+                  || was.leaderEpoch().isAfter(is.leaderEpoch());
+            });
   }
 
   /** The delta that turns the base into the state; empty if anything else has changed too. */

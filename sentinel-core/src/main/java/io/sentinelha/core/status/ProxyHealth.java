@@ -48,18 +48,17 @@ public record ProxyHealth(
   public static Optional<ProxyHealth> of(Map<String, String> fields) {
     return Optional.ofNullable(fields.get("wait-replicas"))
         .filter(number -> number.matches("\\d{1,9}"))
-        .map(
-            number ->
-                new ProxyHealth(
-                    Integer.parseInt(number),
-                    fields.getOrDefault("user", "default"),
-                    fields.getOrDefault("host", ""),
-                    Optional.ofNullable(fields.get("unreachable")),
-                    Optional.ofNullable(fields.get("login-refused")),
-                    Optional.ofNullable(fields.get("confirmation-refused")),
-                    Optional.ofNullable(fields.get("unconfirmed")),
-                    count(fields, "clients"),
-                    count(fields, "maxclients")));
+        .map(number ->
+            new ProxyHealth(
+                Integer.parseInt(number),
+                fields.getOrDefault("user", "default"),
+                fields.getOrDefault("host", ""),
+                Optional.ofNullable(fields.get("unreachable")),
+                Optional.ofNullable(fields.get("login-refused")),
+                Optional.ofNullable(fields.get("confirmation-refused")),
+                Optional.ofNullable(fields.get("unconfirmed")),
+                count(fields, "clients"),
+                count(fields, "maxclients")));
   }
 
   private static long count(Map<String, String> fields, String name) {

@@ -190,11 +190,10 @@ public final class Confirmations {
         Math.min(BEHIND_MILLIS / 1_000, master.settings().enforcedGuard().maxLagSeconds());
     return Optional.ofNullable(attached.get(replica.address()))
         .filter(line -> line.lagSeconds() > longestLag || lacksOverdueWrites(replica))
-        .map(
-            any ->
-                confirmsFromDisk(replica) && isRewriting(replica)
-                    ? "confirms no write until it has rewritten its append-only file"
-                    : "has not confirmed the writes of the last seconds");
+        .map(any ->
+            confirmsFromDisk(replica) && isRewriting(replica)
+                ? "confirms no write until it has rewritten its append-only file"
+                : "has not confirmed the writes of the last seconds");
   }
 
   /**
@@ -309,15 +308,12 @@ public final class Confirmations {
     Set<String> ids = servers.map(this::id).collect(Collectors.toSet());
     return view().stream()
         .flatMap(view -> view.sets().stream())
-        .filter(
-            set ->
-                set.members().stream().filter(m -> ids.contains(m.id())).count()
-                    < set.writeQuorum())
+        .filter(set ->
+            set.members().stream().filter(m -> ids.contains(m.id())).count() < set.writeQuorum())
         .findFirst()
-        .map(
-            set ->
-                "a write needs %s of the %s members of the replica set"
-                    .formatted(set.writeQuorum(), set.members().size()));
+        .map(set ->
+            "a write needs %s of the %s members of the replica set"
+                .formatted(set.writeQuorum(), set.members().size()));
   }
 
   /** The obstacles of these replicas, to be appended to a sentence; empty if they have none. */

@@ -59,11 +59,10 @@ public record StopVerdict(Answer answer, Cause cause, String reason) {
   public static StopVerdict of(SupervisorView view, Confirmations group, NodeView node) {
     return unsettled(group)
         .map(why -> no(Cause.UNSETTLED, why))
-        .orElseGet(
-            () ->
-                node.address().equals(group.master().address())
-                    ? ofMaster(view, group)
-                    : ofReplica(group, node));
+        .orElseGet(() ->
+            node.address().equals(group.master().address())
+                ? ofMaster(view, group)
+                : ofReplica(group, node));
   }
 
   /**
@@ -83,11 +82,10 @@ public record StopVerdict(Answer answer, Cause cause, String reason) {
     Stream<String> stops =
         master
             .nodes()
-            .flatMap(
-                node ->
-                    Stream.of(of(view, group, node))
-                        .filter(StopVerdict::isNo)
-                        .map(verdict -> node.address() + " cannot stop: " + verdict.reason));
+            .flatMap(node ->
+                Stream.of(of(view, group, node))
+                    .filter(StopVerdict::isNo)
+                    .map(verdict -> node.address() + " cannot stop: " + verdict.reason));
     return Stream.of(unsettled(group).stream(), replicas, peers, stops)
         .flatMap(reasons -> reasons)
         .findFirst()

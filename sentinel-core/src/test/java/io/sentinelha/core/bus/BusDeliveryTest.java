@@ -103,11 +103,10 @@ final class BusDeliveryTest {
     for (int round = 0; round < 20; round++) {
       try (BusTestNode a = BusTestNode.named("a").start();
           BusTestNode b = BusTestNode.named("b").start()) {
-        words.forEach(
-            word -> {
-              a.send(b, word);
-              b.send(a, word);
-            });
+        words.forEach(word -> {
+          a.send(b, word);
+          b.send(a, word);
+        });
         await().atMost(BusTestNode.TIMEOUT).until(() -> a.received.size() >= 500);
         await().atMost(BusTestNode.TIMEOUT).until(() -> b.received.size() >= 500);
         assertThat(a.received)

@@ -95,17 +95,16 @@ final class UnreachableTest {
   void anotherProtocol() throws IOException {
     try (ServerSocket redis = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
       Thread answer =
-          new Thread(
-              () -> {
-                try (var client = redis.accept()) {
-                  client
-                      .getOutputStream()
-                      .write("-ERR unknown command\r\n".getBytes(StandardCharsets.US_ASCII));
-                  assertThat(client.getInputStream().readAllBytes()).isNotEmpty();
-                } catch (IOException e) {
-                  assertThat(e).hasMessageContaining("reset");
-                }
-              });
+          new Thread(() -> {
+            try (var client = redis.accept()) {
+              client
+                  .getOutputStream()
+                  .write("-ERR unknown command\r\n".getBytes(StandardCharsets.US_ASCII));
+              assertThat(client.getInputStream().readAllBytes()).isNotEmpty();
+            } catch (IOException e) {
+              assertThat(e).hasMessageContaining("reset");
+            }
+          });
       answer.setDaemon(true);
       answer.start();
       assertThat(

@@ -53,11 +53,10 @@ final class UntrustedInputTest {
       AtomicInteger more = new AtomicInteger();
       await() // What is sent before the end is noticed is lost.
           .atMost(BusTestNode.TIMEOUT)
-          .until(
-              () -> {
-                a.send(b, "more " + more.incrementAndGet());
-                return b.received.stream().anyMatch(message -> message.startsWith("a: more"));
-              });
+          .until(() -> {
+            a.send(b, "more " + more.incrementAndGet());
+            return b.received.stream().anyMatch(message -> message.startsWith("a: more"));
+          });
       assertThat(b.received).doesNotHaveDuplicates();
     }
   }
@@ -69,13 +68,12 @@ final class UntrustedInputTest {
 
   @Test
   void aChangedFrameEndsTheConnection() throws IOException {
-    passes(
-        (number, frame) -> {
-          if (number == 2) {
-            frame[Long.BYTES] ^= 1;
-          }
-          return List.of(frame);
-        });
+    passes((number, frame) -> {
+      if (number == 2) {
+        frame[Long.BYTES] ^= 1;
+      }
+      return List.of(frame);
+    });
   }
 
   @Test
@@ -85,12 +83,9 @@ final class UntrustedInputTest {
 
   @Test
   void tooLongAFrameEndsTheConnection() throws IOException {
-    passes(
-        (number, frame) ->
-            List.of(
-                number == 2
-                    ? new byte[ClusterBus.MAX_MESSAGE_BYTES + FrameMac.OVERHEAD + 1]
-                    : frame));
+    passes((number, frame) ->
+        List.of(
+            number == 2 ? new byte[ClusterBus.MAX_MESSAGE_BYTES + FrameMac.OVERHEAD + 1] : frame));
   }
 
   @Test
@@ -114,11 +109,10 @@ final class UntrustedInputTest {
       b.awaitReceived("a: first");
       await()
           .atMost(BusTestNode.TIMEOUT)
-          .until(
-              () -> {
-                a.send(b, "second");
-                return b.received.contains("a: second");
-              });
+          .until(() -> {
+            a.send(b, "second");
+            return b.received.contains("a: second");
+          });
       assertThat(b.bus.refused()).isZero();
     }
   }

@@ -96,12 +96,11 @@ class NamesAndValuesTest {
 
     assertThat(home.problems("include 0.conf\nport x\n"))
         .hasSize(2)
-        .satisfies(
-            all ->
-                assertThat(all.get(0))
-                    .contains(
-                        "include must not make included files longer than 200000 lines and 16 MiB"
-                            + " in all"))
+        .satisfies(all ->
+            assertThat(all.get(0))
+                .contains(
+                    "include must not make included files longer than 200000 lines and 16 MiB"
+                        + " in all"))
         .last()
         .isEqualTo("sentinel.conf:2: port must be a whole number: got x");
   }

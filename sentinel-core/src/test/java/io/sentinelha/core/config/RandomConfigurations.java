@@ -228,22 +228,20 @@ final class RandomConfigurations {
   /** The epochs of a monitored master never decrease. */
   private static List<Primary> epochsNotFalling(List<Primary> masters, DurableState before) {
     return masters.stream()
-        .map(
-            master ->
-                before.primaries().stream()
-                    .filter(old -> old.name().equals(master.name()))
-                    .findFirst()
-                    .map(
-                        old ->
-                            new Primary(
-                                master.name(),
-                                master.address(),
-                                master.configEpoch().max(old.configEpoch()),
-                                master.leaderEpoch().max(old.leaderEpoch()),
-                                master.settings(),
-                                master.replicas(),
-                                master.peers()))
-                    .orElse(master))
+        .map(master ->
+            before.primaries().stream()
+                .filter(old -> old.name().equals(master.name()))
+                .findFirst()
+                .map(old ->
+                    new Primary(
+                        master.name(),
+                        master.address(),
+                        master.configEpoch().max(old.configEpoch()),
+                        master.leaderEpoch().max(old.leaderEpoch()),
+                        master.settings(),
+                        master.replicas(),
+                        master.peers()))
+                .orElse(master))
         .toList();
   }
 

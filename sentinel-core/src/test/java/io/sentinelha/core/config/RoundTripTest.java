@@ -91,18 +91,15 @@ class RoundTripTest {
   static DurableState sorted(DurableState state) {
     List<Primary> masters =
         state.primaries().stream()
-            .map(
-                p ->
-                    new Primary(
-                        p.name(),
-                        p.address(),
-                        p.configEpoch(),
-                        p.leaderEpoch(),
-                        p.settings(),
-                        p.replicas().stream()
-                            .sorted(Comparator.comparing(Object::toString))
-                            .toList(),
-                        p.peers().stream().sorted(Comparator.comparing(Object::toString)).toList()))
+            .map(p ->
+                new Primary(
+                    p.name(),
+                    p.address(),
+                    p.configEpoch(),
+                    p.leaderEpoch(),
+                    p.settings(),
+                    p.replicas().stream().sorted(Comparator.comparing(Object::toString)).toList(),
+                    p.peers().stream().sorted(Comparator.comparing(Object::toString)).toList()))
             .sorted(Comparator.comparing(Primary::name))
             .toList();
     return StateChanges.withMasters(state, masters);

@@ -140,9 +140,8 @@ class RuntimeChangesAreSavedTest {
     String lines =
         Directives.of(Directive.Scope.PRIMARY).stream()
             .filter(directive -> directive.shape() == Directive.Shape.UNLESS_DEFAULT)
-            .map(
-                directive ->
-                    "sentinel %s orders %s\n".formatted(directive.name(), other(directive)))
+            .map(directive ->
+                "sentinel %s orders %s\n".formatted(directive.name(), other(directive)))
             .collect(Collectors.joining());
     ConfigDirectory home =
         new ConfigDirectory(folder)

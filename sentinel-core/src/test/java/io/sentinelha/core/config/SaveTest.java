@@ -245,16 +245,15 @@ class SaveTest {
   private static DurableState.Primary half(DurableState next) {
     return StateChanges.set(next, "billing", s -> s).primaries().stream()
         .filter(p -> p.name().equals("billing"))
-        .map(
-            p ->
-                new DurableState.Primary(
-                    p.name(),
-                    new Endpoint("127.0.0.1", 5),
-                    Epoch.ZERO,
-                    Epoch.ZERO,
-                    p.settings(),
-                    List.of(),
-                    List.of()))
+        .map(p ->
+            new DurableState.Primary(
+                p.name(),
+                new Endpoint("127.0.0.1", 5),
+                Epoch.ZERO,
+                Epoch.ZERO,
+                p.settings(),
+                List.of(),
+                List.of()))
         .findFirst()
         .orElseThrow();
   }

@@ -193,12 +193,9 @@ class StateFileTest {
   void ownDirectiveWithoutLineGoesToTheStateFile() throws ConfigException {
     home.with(MAIN, ORDERS);
 
-    saved(
-        state ->
-            StateChanges.set(
-                state,
-                "orders",
-                s -> s.withGuard(new Guard(2, 5)).withRefusedDownAfterMillis(300)));
+    saved(state ->
+        StateChanges.set(
+            state, "orders", s -> s.withGuard(new Guard(2, 5)).withRefusedDownAfterMillis(300)));
 
     assertThat(home.text(MAIN)).doesNotContain("min-replicas").doesNotContain("refused");
     assertThat(home.text(SIDE))
@@ -327,17 +324,16 @@ class StateFileTest {
     include(ORDERS + "sentinel auth-pass orders x\n");
 
     DurableState switched =
-        saved(
-            state ->
-                StateChanges.failOver(
-                    StateChanges.learn(
-                        StateChanges.set(state, "orders", s -> s.withDownAfterMillis(5)),
-                        "orders",
-                        OTHER,
-                        new Peer("peer", new Endpoint("127.0.0.1", 3))),
+        saved(state ->
+            StateChanges.failOver(
+                StateChanges.learn(
+                    StateChanges.set(state, "orders", s -> s.withDownAfterMillis(5)),
                     "orders",
                     OTHER,
-                    4));
+                    new Peer("peer", new Endpoint("127.0.0.1", 3))),
+                "orders",
+                OTHER,
+                4));
 
     assertThat(home.text(MAIN)).doesNotContain("orders");
     assertThat(home.text("more.conf")).isEqualTo(ORDERS + "sentinel auth-pass orders x\n");
@@ -451,10 +447,8 @@ class StateFileTest {
     home.with("more.conf", "sentinel known-replica orders 127.0.0.1 2\n");
 
     DurableState switched = saved(state -> StateChanges.failOver(state, "orders", OTHER, 1));
-    saved(
-        state ->
-            StateChanges.learn(
-                state, "orders", new Endpoint("127.0.0.1", 8), new Peer("p", OTHER)));
+    saved(state ->
+        StateChanges.learn(state, "orders", new Endpoint("127.0.0.1", 8), new Peer("p", OTHER)));
 
     assertThat(switched.primaries().get(0).replicas())
         .containsExactly(new Endpoint("127.0.0.1", 1));
@@ -506,13 +500,12 @@ class StateFileTest {
     home.with(MAIN, "include more.conf\n" + ORDERS);
     home.with("more.conf", "sentinel announce-ip 10.0.0.1\nsentinel current-epoch 3\n");
 
-    saved(
-        state ->
-            new DurableState(
-                state.myId(),
-                state.currentEpoch().next(),
-                DurableState.Identity.DEFAULT,
-                state.primaries()));
+    saved(state ->
+        new DurableState(
+            state.myId(),
+            state.currentEpoch().next(),
+            DurableState.Identity.DEFAULT,
+            state.primaries()));
 
     assertThat(home.text(SIDE)).contains("announce-ip");
   }
@@ -541,13 +534,11 @@ class StateFileTest {
     savedFixed(state -> StateChanges.failOver(state, "orders", OTHER, 3));
     savedFixed(state -> StateChanges.remove(state, "billing"));
     savedFixed(state -> StateChanges.add(state, "new", OTHER, 2));
-    savedFixed(
-        state ->
-            StateChanges.set(
-                StateChanges.learn(
-                    state, "new", new Endpoint("127.0.0.1", 9), new Peer("p", OTHER)),
-                "new",
-                s -> s.withDownAfterMillis(7).withAuth(Credentials.NONE.withPassword("p w"))));
+    savedFixed(state ->
+        StateChanges.set(
+            StateChanges.learn(state, "new", new Endpoint("127.0.0.1", 9), new Peer("p", OTHER)),
+            "new",
+            s -> s.withDownAfterMillis(7).withAuth(Credentials.NONE.withPassword("p w"))));
 
     assertThat(home.text(MAIN)).isEqualTo(before);
     assertThat(home.path(SIDE)).doesNotExist();

@@ -138,11 +138,10 @@ class VoteFileTest {
     List<DurableState> seen = new ArrayList<>();
     ConfigFileStateStore store =
         start(
-            new FailingFileOps(
-                () -> {
-                  seen.add(afterKill());
-                  assertThat(afterKill()).isIn(allowed);
-                }));
+            new FailingFileOps(() -> {
+              seen.add(afterKill());
+              assertThat(afterKill()).isIn(allowed);
+            }));
 
     for (DurableState next :
         List.of(

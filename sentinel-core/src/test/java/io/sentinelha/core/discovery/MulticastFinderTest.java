@@ -64,11 +64,10 @@ final class MulticastFinderTest {
   private static void assertFinds(MulticastFinder finder, String... names) {
     await()
         .atMost(PATIENCE)
-        .untilAsserted(
-            () ->
-                assertThat(finder.find())
-                    .containsExactly(
-                        List.of(names).stream().map(NodeName::parse).toArray(NodeName[]::new)));
+        .untilAsserted(() ->
+            assertThat(finder.find())
+                .containsExactly(
+                    List.of(names).stream().map(NodeName::parse).toArray(NodeName[]::new)));
   }
 
   @Test

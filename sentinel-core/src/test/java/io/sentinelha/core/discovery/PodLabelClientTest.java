@@ -184,11 +184,10 @@ final class PodLabelClientTest {
   @Test
   void aMasterThatIsRefusedDoesNotHoldUpTheNext() {
     patchStatus = 422;
-    assertThatThrownBy(
-            () ->
-                label(
-                    new PodLabelClient.Master("a:b", "r-10", 6),
-                    new PodLabelClient.Master("m", "r-1", 6)))
+    assertThatThrownBy(() ->
+            label(
+                new PodLabelClient.Master("a:b", "r-10", 6),
+                new PodLabelClient.Master("m", "r-1", 6)))
         .hasMessageNotContaining("service account");
     assertThat(patches).hasSize(2);
   }

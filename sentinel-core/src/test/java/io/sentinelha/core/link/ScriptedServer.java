@@ -27,13 +27,12 @@ final class ScriptedServer implements AutoCloseable {
   ScriptedServer(Behaviour manners) throws IOException {
     this.manners = manners;
     accepting =
-        inBackground(
-            () -> {
-              while (true) {
-                Socket client = listener.accept();
-                inBackground(() -> treat(client));
-              }
-            });
+        inBackground(() -> {
+          while (true) {
+            Socket client = listener.accept();
+            inBackground(() -> treat(client));
+          }
+        });
   }
 
   /** Sends this text and closes the connection. */
@@ -83,14 +82,13 @@ final class ScriptedServer implements AutoCloseable {
 
   private static Thread inBackground(Work work) {
     Thread thread =
-        new Thread(
-            () -> {
-              try {
-                work.run();
-              } catch (IOException e) {
-                return; // The other end, or the test, is done.
-              }
-            });
+        new Thread(() -> {
+          try {
+            work.run();
+          } catch (IOException e) {
+            return; // The other end, or the test, is done.
+          }
+        });
     thread.setDaemon(true);
     thread.start();
     return thread;

@@ -60,12 +60,9 @@ final class PrecheckProbeTest {
 
   private static List<Precheck.Item> check(Function<List<String>, Answer<List<String>>> replica) {
     PrecheckProbe probe =
-        new PrecheckProbe(
-            (node, words) ->
-                completedFuture(
-                    node.address().equals(MASTER)
-                        ? answer(words, "7.0.15")
-                        : replica.apply(words)));
+        new PrecheckProbe((node, words) ->
+            completedFuture(
+                node.address().equals(MASTER) ? answer(words, "7.0.15") : replica.apply(words)));
     return probe.precheck(group(), Observations.NONE).join();
   }
 

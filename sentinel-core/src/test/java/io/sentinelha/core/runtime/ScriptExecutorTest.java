@@ -91,14 +91,13 @@ final class ScriptExecutorTest {
       }
       assertThat(logged.list)
           .singleElement()
-          .satisfies(
-              line -> {
-                assertThat(line.getThrowableProxy()).isNull();
-                assertThat(line.getFormattedMessage())
-                    .startsWith("cannot start " + file)
-                    .contains("No such file or directory")
-                    .doesNotContain("\n");
-              });
+          .satisfies(line -> {
+            assertThat(line.getThrowableProxy()).isNull();
+            assertThat(line.getFormattedMessage())
+                .startsWith("cannot start " + file)
+                .contains("No such file or directory")
+                .doesNotContain("\n");
+          });
     } finally {
       log.detachAppender(logged);
     }

@@ -93,7 +93,8 @@ final class SupervisorTlsTest {
         tls-replication yes
         sentinel monitor m 127.0.0.1 %d 2
         sentinel auth-pass m secret
-        %s"""
+        %s\
+        """
             .formatted(master.getLocalPort(), lines));
   }
 
@@ -186,11 +187,10 @@ final class SupervisorTlsTest {
       await()
           .atMost(Duration.ofMillis(TIMEOUT_MILLIS))
           .pollInSameThread()
-          .until(
-              () -> {
-                assertThat(firstRequest(master)).isEmpty();
-                return call("client", "SENTINEL STATUS").contains("identity mismatch");
-              });
+          .until(() -> {
+            assertThat(firstRequest(master)).isEmpty();
+            return call("client", "SENTINEL STATUS").contains("identity mismatch");
+          });
     }
   }
 
@@ -240,12 +240,11 @@ final class SupervisorTlsTest {
       Socket plain = master.accept();
       Socket link =
           requireNonNull(context.get()).getSocketFactory().createSocket(plain, null, true);
-      inBackground(
-          () -> {
-            try (link) {
-              return link.getInputStream().readAllBytes();
-            }
-          });
+      inBackground(() -> {
+        try (link) {
+          return link.getInputStream().readAllBytes();
+        }
+      });
     }
   }
 

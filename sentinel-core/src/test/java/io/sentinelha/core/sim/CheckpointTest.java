@@ -34,11 +34,10 @@ final class CheckpointTest {
       supervisor.onNotice((who, notice) -> history.add(line(world, who, notice)));
       if (exchangeEvery > 0) {
         SplittableRandom moments = new SplittableRandom(seed);
-        supervisor.replaceEngineWith(
-            engine ->
-                moments.nextInt(exchangeEvery) == 0
-                    ? EngineCopies.of(engine, supervisor.random())
-                    : engine);
+        supervisor.replaceEngineWith(engine ->
+            moments.nextInt(exchangeEvery) == 0
+                ? EngineCopies.of(engine, supervisor.random())
+                : engine);
       }
     }
     world.runUntil("all supervisors know the group", world::isDiscoveryComplete, 15_000);

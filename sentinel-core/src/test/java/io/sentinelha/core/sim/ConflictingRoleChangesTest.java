@@ -188,15 +188,14 @@ final class ConflictingRoleChangesTest {
     SimulationRun world = startedGroup(seed, 3, 2, 2);
     List<SimulatedDataServer> promoted = new ArrayList<>();
     for (SimulatedSupervisor s : world.supervisors()) {
-      s.onNotice(
-          (who, notice) -> {
-            if (notice.event().equals("+promoted-slave") && promoted.isEmpty()) {
-              world.servers().stream()
-                  .filter(server -> server != world.data(1) && server.isMaster())
-                  .forEach(promoted::add);
-              promoted.get(0).replicaOf(Optional.of(world.data(1).address));
-            }
-          });
+      s.onNotice((who, notice) -> {
+        if (notice.event().equals("+promoted-slave") && promoted.isEmpty()) {
+          world.servers().stream()
+              .filter(server -> server != world.data(1) && server.isMaster())
+              .forEach(promoted::add);
+          promoted.get(0).replicaOf(Optional.of(world.data(1).address));
+        }
+      });
     }
     world.data(1).kill();
 
@@ -212,14 +211,13 @@ final class ConflictingRoleChangesTest {
     SimulationRun world = startedGroup(seed, 3, 2, 2);
     List<SimulatedSupervisor> leaders = new ArrayList<>();
     for (SimulatedSupervisor s : world.supervisors()) {
-      s.onNotice(
-          (who, notice) -> {
-            if (notice.event().equals("+selected-slave") && leaders.isEmpty()) {
-              s.failDisk(true);
-            } else if (notice.event().equals("+promoted-slave")) {
-              leaders.add(s);
-            }
-          });
+      s.onNotice((who, notice) -> {
+        if (notice.event().equals("+selected-slave") && leaders.isEmpty()) {
+          s.failDisk(true);
+        } else if (notice.event().equals("+promoted-slave")) {
+          leaders.add(s);
+        }
+      });
     }
     world.data(1).pause();
     world.runUntil("one is promoted", () -> !leaders.isEmpty(), 10_000);

@@ -280,11 +280,10 @@ final class FailoverRecordSimulationTest {
     awaitMove(world);
 
     assertThat(leaders(world).timeline())
-        .anySatisfy(
-            m -> {
-              assertThat(m.what()).isEqualTo(What.PROMOTION_REFUSED);
-              assertThat(m.details()).startsWith("EXECABORT");
-            });
+        .anySatisfy(m -> {
+          assertThat(m.what()).isEqualTo(What.PROMOTION_REFUSED);
+          assertThat(m.details()).startsWith("EXECABORT");
+        });
   }
 
   @Test

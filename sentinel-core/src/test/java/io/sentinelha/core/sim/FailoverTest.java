@@ -293,13 +293,12 @@ final class FailoverTest {
     SimulationRun world = startedGroup(seed);
     List<SimulatedSentinel> dead = new ArrayList<>();
     for (SimulatedSupervisor s : world.supervisors()) {
-      s.onNotice(
-          (who, notice) -> {
-            if (notice.event().equals("+elected-leader") && dead.isEmpty()) {
-              dead.add(who);
-              who.kill();
-            }
-          });
+      s.onNotice((who, notice) -> {
+        if (notice.event().equals("+elected-leader") && dead.isEmpty()) {
+          dead.add(who);
+          who.kill();
+        }
+      });
     }
 
     world.data(1).kill();
@@ -339,12 +338,11 @@ final class FailoverTest {
     SimulationRun world = startedGroup(seed);
     List<SimulatedSupervisor> leaders = new ArrayList<>();
     for (SimulatedSupervisor s : world.supervisors()) {
-      s.onNotice(
-          (who, notice) -> {
-            if (notice.event().equals(moment)) {
-              leaders.add(s);
-            }
-          });
+      s.onNotice((who, notice) -> {
+        if (notice.event().equals(moment)) {
+          leaders.add(s);
+        }
+      });
     }
     world.data(1).kill();
     world.runUntil(moment, () -> !leaders.isEmpty(), 5_000);
@@ -474,14 +472,13 @@ final class FailoverTest {
 
     List<Guard> whenTold = new ArrayList<>();
     for (SimulatedSupervisor s : world.supervisors()) {
-      s.onNotice(
-          (who, notice) -> {
-            if (notice.event().equals("+switch-master")) {
-              Optional<SimulatedDataServer> promoted =
-                  world.servers().stream().filter(d -> d.promotions > 0).findFirst();
-              whenTold.add(promoted.orElseThrow().guard());
-            }
-          });
+      s.onNotice((who, notice) -> {
+        if (notice.event().equals("+switch-master")) {
+          Optional<SimulatedDataServer> promoted =
+              world.servers().stream().filter(d -> d.promotions > 0).findFirst();
+          whenTold.add(promoted.orElseThrow().guard());
+        }
+      });
     }
     world.data(1).kill();
     world.runUntil("a new master", () -> hasMoved(world), 5_000);

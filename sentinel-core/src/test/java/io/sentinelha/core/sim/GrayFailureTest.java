@@ -204,14 +204,12 @@ final class GrayFailureTest {
     world.data(1).pause();
     world
         .supervisors()
-        .forEach(
-            s ->
-                s.onNotice(
-                    (who, notice) -> {
-                      if (notice.event().equals("+elected-leader")) {
-                        who.delayDisk(8_000); // It cannot announce the promotion until then.
-                      }
-                    }));
+        .forEach(s ->
+            s.onNotice((who, notice) -> {
+              if (notice.event().equals("+elected-leader")) {
+                who.delayDisk(8_000); // It cannot announce the promotion until then.
+              }
+            }));
     awaitPromotion(world, USUAL_FAILOVER_MILLIS);
 
     world.data(1).resume();

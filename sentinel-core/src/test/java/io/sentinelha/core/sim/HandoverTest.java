@@ -152,12 +152,11 @@ final class HandoverTest {
     world.run(2_000);
     world
         .supervisor(1)
-        .onNotice(
-            (who, notice) -> {
-              if (notice.event().equals("+selected-slave")) {
-                world.data(2).pause();
-              }
-            });
+        .onNotice((who, notice) -> {
+          if (notice.event().equals("+selected-slave")) {
+            world.data(2).pause();
+          }
+        });
 
     world.supervisor(1).ask(id -> new Event.ForceFailover(id, MASTER), replies::add);
     world.run(2_000);

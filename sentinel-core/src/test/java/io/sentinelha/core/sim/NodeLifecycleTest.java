@@ -49,18 +49,17 @@ final class NodeLifecycleTest extends StockScenario {
     Map<Vote, Long> votes =
         world.supervisors().stream()
             .filter(SimulatedSupervisor::isRunning)
-            .map(
-                s ->
-                    new Vote(
-                        new NodeStart(
-                                lifecycle(s, node).group(),
-                                new NodeAddress(node.address),
-                                files,
-                                Optional.empty(),
-                                waited)
-                            .answer()
-                            .kind(),
-                        s.master(MASTER).address()))
+            .map(s ->
+                new Vote(
+                    new NodeStart(
+                            lifecycle(s, node).group(),
+                            new NodeAddress(node.address),
+                            files,
+                            Optional.empty(),
+                            waited)
+                        .answer()
+                        .kind(),
+                    s.master(MASTER).address()))
             .collect(groupingBy(vote -> vote, counting()));
     return votes.keySet().stream().filter(vote -> votes.getOrDefault(vote, 0L) >= 2).findAny();
   }

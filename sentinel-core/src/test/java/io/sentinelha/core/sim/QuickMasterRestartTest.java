@@ -129,15 +129,14 @@ final class QuickMasterRestartTest {
     long saved =
         seeds()
             .mapToObj(seed -> restarted(seed, StartupData.DATA))
-            .filter(
-                world -> {
-                  world.run(12_000);
-                  world.data(1).kill();
-                  world.run(100);
-                  world.data(1).restart(StartupData.EMPTY);
-                  world.run(10_000);
-                  return !world.data(1).isMaster();
-                })
+            .filter(world -> {
+              world.run(12_000);
+              world.data(1).kill();
+              world.run(100);
+              world.data(1).restart(StartupData.EMPTY);
+              world.run(10_000);
+              return !world.data(1).isMaster();
+            })
             .count();
     assertThat(saved).isGreaterThanOrEqualTo(16);
   }

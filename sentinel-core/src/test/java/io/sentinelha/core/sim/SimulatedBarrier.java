@@ -47,11 +47,10 @@ final class SimulatedBarrier {
             .map(SimulatedBarrier::answer)
             .toList();
     ConfirmationRule.agreed(answers, world.supervisors().size())
-        .ifPresent(
-            agreed -> {
-              last = Optional.of(agreed);
-              rule = last;
-            });
+        .ifPresent(agreed -> {
+          last = Optional.of(agreed);
+          rule = last;
+        });
     world.scheduler.in(POLL_MILLIS, this::poll);
   }
 

@@ -95,12 +95,11 @@ public final class SimulatedConnection {
     } else if (server.isRunning()) {
       server.handle(this, request);
     } else {
-      server.receive(
-          () -> {
-            if (!closed && !isKilled) {
-              server.handle(this, request);
-            }
-          });
+      server.receive(() -> {
+        if (!closed && !isKilled) {
+          server.handle(this, request);
+        }
+      });
     }
   }
 

@@ -141,11 +141,8 @@ final class SimulatedLink extends SimulatedHost {
     Map<String, String> fields =
         FailoverBound.report(
             source.servers().stream()
-                .filter(
-                    s ->
-                        reaches(s)
-                            && s.isLinked()
-                            && s.data().stream().equals(head.data().stream()))
+                .filter(s ->
+                    reaches(s) && s.isLinked() && s.data().stream().equals(head.data().stream()))
                 .map(SimulatedDataServer::runId));
     own.supervisors.stream()
         .filter(this::reaches)

@@ -272,9 +272,8 @@ final class SimulatedReplication {
           .in(
               millis,
               () ->
-                  me.receive(
-                      () ->
-                          fetched(number, request, served ? Optional.of(copy) : Optional.empty())));
+                  me.receive(() ->
+                      fetched(number, request, served ? Optional.of(copy) : Optional.empty())));
     }
     return Optional.empty();
   }
@@ -289,15 +288,14 @@ final class SimulatedReplication {
     }
     fetching = -1;
     Position wanted = new Position(request.history(), request.offset());
-    served.ifPresent(
-        copy -> {
-          if (copy.continues(me.data(), Long.MAX_VALUE)) {
-            adoptStreamOf(copy);
-            me.data().catchUp(copy, copy.offset());
-          } else if (new Position(copy.stream(), copy.offset()).covers(wanted)) {
-            me.replace(copy);
-          }
-        });
+    served.ifPresent(copy -> {
+      if (copy.continues(me.data(), Long.MAX_VALUE)) {
+        adoptStreamOf(copy);
+        me.data().catchUp(copy, copy.offset());
+      } else if (new Position(copy.stream(), copy.offset()).covers(wanted)) {
+        me.replace(copy);
+      }
+    });
   }
 
   private void adoptStreamOf(Dataset source) {
@@ -335,12 +333,11 @@ final class SimulatedReplication {
   }
 
   private void closedByMaster(int number) {
-    me.receive(
-        () -> {
-          if (number == link && state != State.DOWN) {
-            down();
-          }
-        });
+    me.receive(() -> {
+      if (number == link && state != State.DOWN) {
+        down();
+      }
+    });
   }
 
   /** Once a second. */
@@ -445,53 +442,50 @@ final class SimulatedReplication {
   }
 
   private void loading(int number) {
-    me.receive(
-        () -> {
-          if (number == link && state == State.CONNECTING) {
-            state = State.LOADING;
-          }
-        });
+    me.receive(() -> {
+      if (number == link && state == State.CONNECTING) {
+        state = State.LOADING;
+      }
+    });
   }
 
   private void continued(SimulatedDataServer source, int number, String stream, long upTo) {
-    me.receive(
-        () -> {
-          boolean valid =
-              number == link
-                  && !world().network.isCut(source, me)
-                  && source.data().stream().equals(stream)
-                  && source.data().continues(me.data(), Long.MAX_VALUE);
-          if (valid) {
-            adoptStreamOf(source.data());
-            if (me.streamDelayMillis == 0) {
-              me.data().catchUp(source.data(), upTo);
-            }
-            up(source);
-          } else if (number == link) {
-            down();
-          }
-        });
+    me.receive(() -> {
+      boolean valid =
+          number == link
+              && !world().network.isCut(source, me)
+              && source.data().stream().equals(stream)
+              && source.data().continues(me.data(), Long.MAX_VALUE);
+      if (valid) {
+        adoptStreamOf(source.data());
+        if (me.streamDelayMillis == 0) {
+          me.data().catchUp(source.data(), upTo);
+        }
+        up(source);
+      } else if (number == link) {
+        down();
+      }
+    });
   }
 
   private void loaded(SimulatedDataServer source, int number, Dataset copy) {
-    me.receive(
-        () -> {
-          if (number != link) {
-            return;
-          }
-          if (world().network.isCut(source, me)) {
-            down();
-            return;
-          }
-          if (me.syncFault == SyncFault.UNLOADABLE) {
-            me.flush();
-            down();
-          } else if (me.syncFault == SyncFault.NONE) {
-            me.replace(copy);
-            disconnectChain();
-            up(source);
-          }
-        });
+    me.receive(() -> {
+      if (number != link) {
+        return;
+      }
+      if (world().network.isCut(source, me)) {
+        down();
+        return;
+      }
+      if (me.syncFault == SyncFault.UNLOADABLE) {
+        me.flush();
+        down();
+      } else if (me.syncFault == SyncFault.NONE) {
+        me.replace(copy);
+        disconnectChain();
+        up(source);
+      }
+    });
   }
 
   private void up(SimulatedDataServer source) {

@@ -186,12 +186,11 @@ public abstract class SimulatedSentinel extends SimulatedHost {
     if (isRunning()) {
       onEvent(connection, event);
     } else {
-      receive(
-          () -> {
-            if (!connection.isClosed()) {
-              onEvent(connection, event);
-            }
-          });
+      receive(() -> {
+        if (!connection.isClosed()) {
+          onEvent(connection, event);
+        }
+      });
     }
   }
 

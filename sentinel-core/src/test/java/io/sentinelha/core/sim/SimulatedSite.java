@@ -72,12 +72,11 @@ final class SimulatedSite {
   /** Whether every supervisor runs, has saved this role, and has no change under way. */
   boolean allReport(Kind kind) {
     return supervisors.stream()
-        .allMatch(
-            s ->
-                s.isRunning()
-                    && !s.isFailingOver(name)
-                    && roleAt(s).record().isSettled()
-                    && roleAt(s).kind() == kind);
+        .allMatch(s ->
+            s.isRunning()
+                && !s.isFailingOver(name)
+                && roleAt(s).record().isSettled()
+                && roleAt(s).kind() == kind);
   }
 
   /** The version that the command line would read now. */

@@ -254,16 +254,15 @@ public final class SimulatedSupervisor extends SimulatedSentinel {
   void restartOnNewDisk(List<Endpoint> replicas) {
     List<DurableState.Primary> masters =
         firstState.primaries().stream()
-            .map(
-                first ->
-                    new DurableState.Primary(
-                        first.name(),
-                        first.address(),
-                        Epoch.ZERO,
-                        Epoch.ZERO,
-                        first.settings(),
-                        replicas,
-                        List.of()))
+            .map(first ->
+                new DurableState.Primary(
+                    first.name(),
+                    first.address(),
+                    Epoch.ZERO,
+                    Epoch.ZERO,
+                    first.settings(),
+                    replicas,
+                    List.of()))
             .toList();
     restartWith(new DurableState(world.newId(), Epoch.ZERO, firstState.identity(), masters));
   }
@@ -333,11 +332,10 @@ public final class SimulatedSupervisor extends SimulatedSentinel {
           1,
           () -> {
             if (incarnationAtStart == incarnation()) {
-              receive(
-                  () -> {
-                    isProbing = false;
-                    feed(new Event.Heard(now));
-                  });
+              receive(() -> {
+                isProbing = false;
+                feed(new Event.Heard(now));
+              });
             }
           });
     }

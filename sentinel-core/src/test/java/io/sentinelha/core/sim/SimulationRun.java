@@ -335,9 +335,8 @@ public final class SimulationRun {
   boolean allAgreeOn(SimulatedDataServer server) {
     return members.stream()
         .filter(SimulatedHost::isRunning)
-        .allMatch(
-            m ->
-                m.addressOf(server.group).equals(Optional.of(server.address))
-                    && !m.isFailingOver(server.group));
+        .allMatch(m ->
+            m.addressOf(server.group).equals(Optional.of(server.address))
+                && !m.isFailingOver(server.group));
   }
 }

@@ -71,12 +71,11 @@ final class SlowDisksTest {
     group.writes.writeUntilAcknowledged(group.server(1));
     world
         .supervisor(1)
-        .onNotice(
-            (who, notice) -> {
-              if (notice.event().equals("+selected-slave")) {
-                target.pause();
-              }
-            });
+        .onNotice((who, notice) -> {
+          if (notice.event().equals("+selected-slave")) {
+            target.pause();
+          }
+        });
     List<EngineReply> replies = new ArrayList<>();
     Optional<Endpoint> to = Optional.of(target.address);
 

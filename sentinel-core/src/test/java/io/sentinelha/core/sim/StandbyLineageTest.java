@@ -68,11 +68,10 @@ final class StandbyLineageTest {
 
   @Test
   void aStandbyThatHasForgottenItsOffsetFollowsAfterSwitchovers() {
-    whileStandbyIsOff(
-        () -> {
-          switchOver(source);
-          switchOver(source);
-        });
+    whileStandbyIsOff(() -> {
+      switchOver(source);
+      switchOver(source);
+    });
 
     sites.await("the sync", sites::isCurrent);
   }
@@ -85,13 +84,12 @@ final class StandbyLineageTest {
         .filter(host -> host != old)
         .forEach(host -> world.network.cut(old, host));
     world.run(80_000);
-    whileStandbyIsOff(
-        () -> {
-          world.network.heal();
-          old.promoteByHand();
-          source.servers().subList(0, 2).forEach(s -> s.replicaOf(Optional.of(old.address)));
-          sites.await("the source", () -> source.master() == old && source.isHealthy());
-        });
+    whileStandbyIsOff(() -> {
+      world.network.heal();
+      old.promoteByHand();
+      source.servers().subList(0, 2).forEach(s -> s.replicaOf(Optional.of(old.address)));
+      sites.await("the source", () -> source.master() == old && source.isHealthy());
+    });
 
     sites.await("the refusal", sites::isDiverged);
     assertThat(sites.link.lastVerdict).contains(Refused.OLDER);
@@ -115,11 +113,10 @@ final class StandbyLineageTest {
 
   @Test
   void aSwitchoverDoesNotHideARestartFromAnOldSnapshot() {
-    whileStandbyIsOff(
-        () -> {
-          restartSource(StartupData.OLD);
-          switchOver(source);
-        });
+    whileStandbyIsOff(() -> {
+      restartSource(StartupData.OLD);
+      switchOver(source);
+    });
     long keys = standby.master().data().keys();
     world.run(15_000);
 

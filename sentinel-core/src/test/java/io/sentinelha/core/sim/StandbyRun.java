@@ -54,9 +54,8 @@ public final class StandbyRun {
             seed -> new StandbyRun(seed, true).run(),
             System.out,
             System.err);
-    results.forEach(
-        (result, seeds) ->
-            System.out.println("maintenance without a loss: " + seeds + " " + result));
+    results.forEach((result, seeds) ->
+        System.out.println("maintenance without a loss: " + seeds + " " + result));
     System.exit(status);
   }
 

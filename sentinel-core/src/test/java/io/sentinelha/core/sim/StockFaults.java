@@ -64,11 +64,10 @@ final class StockFaults {
   }
 
   private void forgetRecovered() {
-    recovering.removeIf(
-        s ->
-            s.isAlive()
-                && (s.isLinked() || s.replication().goodReplicas(1_000) > 0)
-                && writes.missingOn(s).isEmpty());
+    recovering.removeIf(s ->
+        s.isAlive()
+            && (s.isLinked() || s.replication().goodReplicas(1_000) > 0)
+            && writes.missingOn(s).isEmpty());
     hasLostData &= !recovering.isEmpty();
   }
 

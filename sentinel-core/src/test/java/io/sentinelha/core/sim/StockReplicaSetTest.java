@@ -231,14 +231,8 @@ final class StockReplicaSetTest {
 
     awaitMembers(1, 2, 3);
     assertThat(world.supervisors())
-        .anyMatch(
-            s ->
-                s.master(MASTER)
-                    .stock()
-                    .orElseThrow()
-                    .whyMembersStay()
-                    .orElse("")
-                    .contains("NOPERM"));
+        .anyMatch(s ->
+            s.master(MASTER).stock().orElseThrow().whyMembersStay().orElse("").contains("NOPERM"));
     awaitWrites();
   }
 
@@ -277,12 +271,11 @@ final class StockReplicaSetTest {
     world.run(1_500);
     world
         .supervisor(1)
-        .onNotice(
-            (leader, notice) -> {
-              if (notice.event().equals("+slave-detached")) {
-                server(2).kill();
-              }
-            });
+        .onNotice((leader, notice) -> {
+          if (notice.event().equals("+slave-detached")) {
+            server(2).kill();
+          }
+        });
 
     assertThat(group.switchOver(Optional.of(server(2))).toString()).contains("ABORTED");
     assertThat(awaitWrites()).isSameAs(server(1));

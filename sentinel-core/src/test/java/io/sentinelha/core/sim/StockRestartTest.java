@@ -42,9 +42,8 @@ final class StockRestartTest {
     world.runUntil("all supervisors know the group", world::isDiscoveryComplete, 15_000);
     world
         .servers()
-        .forEach(
-            server ->
-                server.startsWithoutRole = startRole(server.address) == NodeAnswer.Kind.UNASSIGNED);
+        .forEach(server ->
+            server.startsWithoutRole = startRole(server.address) == NodeAnswer.Kind.UNASSIGNED);
     for (int i = 0; i < 10; i++) {
       group.writes.writeUntilAcknowledged(first);
     }
@@ -283,19 +282,18 @@ final class StockRestartTest {
     SimulatedSupervisor leader = group.awaitEvent("+selected-slave");
     world.supervisors().stream()
         .filter(peer -> peer != leader)
-        .forEach(
-            peer ->
-                peer.ask(
-                    id ->
-                        new Event.IsDownAsked(
-                            id,
-                            first.address.host(),
-                            first.address.port(),
-                            9,
-                            "f".repeat(40),
-                            0,
-                            false),
-                    reply -> {}));
+        .forEach(peer ->
+            peer.ask(
+                id ->
+                    new Event.IsDownAsked(
+                        id,
+                        first.address.host(),
+                        first.address.port(),
+                        9,
+                        "f".repeat(40),
+                        0,
+                        false),
+                reply -> {}));
 
     group.writes.assertNoneIsAcknowledgedFor(700);
     assertThat(group.events()).contains("+switch-master");

@@ -26,12 +26,11 @@ final class StockUncommittedTest {
   void aReplicaThatMissedASwitchoverConfirmsNothingForItsFormerMaster(boolean isPlanned) {
     switchOverWithoutThird();
     for (SimulatedSupervisor supervisor : world.supervisors()) {
-      supervisor.onNotice(
-          (leader, notice) -> {
-            if (notice.event().equals("+selected-slave") && first.promotions == 0) {
-              world.supervisors().forEach(s -> world.network.cutOneWay(first, s));
-            }
-          });
+      supervisor.onNotice((leader, notice) -> {
+        if (notice.event().equals("+selected-slave") && first.promotions == 0) {
+          world.supervisors().forEach(s -> world.network.cutOneWay(first, s));
+        }
+      });
     }
     if (isPlanned) {
       world

@@ -30,11 +30,10 @@ public final class VirtualScheduler {
   private final @Nullable Task[] first = new Task[SPAN];
   private final @Nullable Task[] last = new Task[SPAN];
   private final PriorityQueue<Task> far =
-      new PriorityQueue<>(
-          (a, b) ->
-              a.moment != b.moment
-                  ? Long.compare(a.moment, b.moment)
-                  : Long.compare(a.sequence, b.sequence));
+      new PriorityQueue<>((a, b) ->
+          a.moment != b.moment
+              ? Long.compare(a.moment, b.moment)
+              : Long.compare(a.sequence, b.sequence));
   private long now = BEGIN;
   private long sequence;
 

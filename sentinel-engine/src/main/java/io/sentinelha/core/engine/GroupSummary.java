@@ -43,17 +43,16 @@ public record GroupSummary(
     List<String> fields = List.of(text.split(" "));
     return addresses(fields, "master=")
         .findFirst()
-        .map(
-            master ->
-                new GroupSummary(
-                    master,
-                    addresses(fields, "replica=").toList(),
-                    values(fields, "return=")
-                        .flatMap(value -> Removal.parse(List.of(value.split(","))).stream())
-                        .filter(removal -> !removal.isInEffect())
-                        .toList(),
-                    memory(fields),
-                    sender(fields)));
+        .map(master ->
+            new GroupSummary(
+                master,
+                addresses(fields, "replica=").toList(),
+                values(fields, "return=")
+                    .flatMap(value -> Removal.parse(List.of(value.split(","))).stream())
+                    .filter(removal -> !removal.isInEffect())
+                    .toList(),
+                memory(fields),
+                sender(fields)));
   }
 
   private static StockMemory memory(List<String> fields) {
@@ -75,13 +74,12 @@ public record GroupSummary(
     return values(fields, "config=")
         .filter(epoch -> epoch.matches("\\d{1,18}") && confirmations.isPresent())
         .findFirst()
-        .map(
-            epoch ->
-                new Sender(
-                    Long.parseLong(epoch),
-                    Integer.parseInt(confirmations.orElseThrow()),
-                    fields.contains("saved=1"),
-                    values(fields, "wants=").findFirst().flatMap(StockFields::servers)));
+        .map(epoch ->
+            new Sender(
+                Long.parseLong(epoch),
+                Integer.parseInt(confirmations.orElseThrow()),
+                fields.contains("saved=1"),
+                values(fields, "wants=").findFirst().flatMap(StockFields::servers)));
   }
 
   private static Marks marks(List<String> fields, String key) {
@@ -91,9 +89,8 @@ public record GroupSummary(
   private static Stream<Endpoint> addresses(List<String> fields, String key) {
     return values(fields, key)
         .flatMap(value -> Endpoint.parse(value).filter(Endpoint::isReachable).stream())
-        .flatMap(
-            at ->
-                HostName.canonical(at.host()).map(host -> new Endpoint(host, at.port())).stream());
+        .flatMap(at ->
+            HostName.canonical(at.host()).map(host -> new Endpoint(host, at.port())).stream());
   }
 
   @Override
@@ -107,13 +104,12 @@ public record GroupSummary(
       fields.add("forks=" + StockMarks.addTo(Marks.NONE, memory.forks()));
     }
     fields.addAll(StockFields.of(memory));
-    sender.ifPresent(
-        own -> {
-          fields.add("config=" + own.configEpoch());
-          fields.add("k=" + own.confirmations());
-          fields.add("saved=" + (own.hasSavedSet() ? 1 : 0));
-          own.wanted().ifPresent(set -> fields.add("wants=" + StockFields.format(set)));
-        });
+    sender.ifPresent(own -> {
+      fields.add("config=" + own.configEpoch());
+      fields.add("k=" + own.confirmations());
+      fields.add("saved=" + (own.hasSavedSet() ? 1 : 0));
+      own.wanted().ifPresent(set -> fields.add("wants=" + StockFields.format(set)));
+    });
     return String.join(" ", fields);
   }
 }

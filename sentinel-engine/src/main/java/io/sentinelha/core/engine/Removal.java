@@ -68,10 +68,9 @@ public record Removal(Kind kind, String subject, long stamp, State state) {
     return named(Kind.values(), tokens.get(0))
         .filter(kind -> stamp <= MAX_STAMP && TextValidator.isId(subject))
         .filter(kind -> kind == Kind.SUPERVISOR || Endpoint.parse(subject).isPresent())
-        .flatMap(
-            kind ->
-                named(State.values(), tokens.get(3))
-                    .map(state -> new Removal(kind, subject, stamp, state)));
+        .flatMap(kind ->
+            named(State.values(), tokens.get(3))
+                .map(state -> new Removal(kind, subject, stamp, state)));
   }
 
   private static <T extends Enum<T>> Optional<T> named(T[] values, String token) {

@@ -139,10 +139,9 @@ public final class SettingOptions {
         Endpoint.parse(value)
             .filter(Endpoint::isReachable)
             .flatMap(at -> HostName.canonical(at.host()).map(host -> new Endpoint(host, at.port())))
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        "must be HOST:PORT, the standby-port of the proxies")));
+            .orElseThrow(() ->
+                new IllegalArgumentException(
+                    "must be HOST:PORT, the standby-port of the proxies")));
   }
 
   private static Optional<Endpoint> link(String option, String value) throws BadOption {

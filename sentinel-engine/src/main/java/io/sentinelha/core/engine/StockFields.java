@@ -54,9 +54,8 @@ public final class StockFields {
                 .map(MAKER::matcher)
                 .filter(Matcher::matches)
                 .findFirst()
-                .map(
-                    parts ->
-                        new StockMemory.Leader(Long.parseLong(parts.group(1)), parts.group(2))))
+                .map(parts ->
+                    new StockMemory.Leader(Long.parseLong(parts.group(1)), parts.group(2))))
         .withReplicaSet(values(fields, SET).findFirst().flatMap(StockFields::replicaSet));
   }
 
@@ -102,11 +101,9 @@ public final class StockFields {
     }
     long epoch = Long.parseLong(parts.group(1));
     return servers(parts.group(3))
-        .flatMap(
-            confirming ->
-                servers(parts.group(4))
-                    .map(
-                        rest -> ReplicaSetRecord.propose(epoch, parts.group(2), confirming, rest)));
+        .flatMap(confirming ->
+            servers(parts.group(4))
+                .map(rest -> ReplicaSetRecord.propose(epoch, parts.group(2), confirming, rest)));
   }
 
   static String format(ServerSet set) {

@@ -64,14 +64,13 @@ public final class StockMarks {
     List<ForkLog.Entry> entries = new ArrayList<>();
     marks
         .values()
-        .forEach(
-            (name, offset) -> {
-              Matcher parts = FORK.matcher(name);
-              if (parts.matches()) {
-                Fork fork = new Fork(parts.group(2), parts.group(3), offset);
-                entries.add(new ForkLog.Entry(Long.parseLong(parts.group(1)), fork));
-              }
-            });
+        .forEach((name, offset) -> {
+          Matcher parts = FORK.matcher(name);
+          if (parts.matches()) {
+            Fork fork = new Fork(parts.group(2), parts.group(3), offset);
+            entries.add(new ForkLog.Entry(Long.parseLong(parts.group(1)), fork));
+          }
+        });
     return new ForkLog(entries);
   }
 
@@ -84,17 +83,15 @@ public final class StockMarks {
         .namesAfter(MASTER)
         .filter(id -> canSave(id) && marks.get(EPOCH).isPresent())
         .findFirst()
-        .map(
-            id ->
-                new Succession(
-                    marks.get(EPOCH).orElseThrow(),
-                    ReplicationPosition.at(id, marks.get(MASTER + id).orElseThrow()),
-                    marks
-                        .namesAfter(EARLIER)
-                        .filter(StockMarks::canSave)
-                        .filter(
-                            other -> forks.heldOf(ReplicationPosition.at(other, 0), id).isEmpty())
-                        .toList(),
-                    marks.get(FOLLOWED).isPresent()));
+        .map(id ->
+            new Succession(
+                marks.get(EPOCH).orElseThrow(),
+                ReplicationPosition.at(id, marks.get(MASTER + id).orElseThrow()),
+                marks
+                    .namesAfter(EARLIER)
+                    .filter(StockMarks::canSave)
+                    .filter(other -> forks.heldOf(ReplicationPosition.at(other, 0), id).isEmpty())
+                    .toList(),
+                marks.get(FOLLOWED).isPresent()));
   }
 }

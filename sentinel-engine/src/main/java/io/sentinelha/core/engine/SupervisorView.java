@@ -427,9 +427,8 @@ public record SupervisorView(
 
   private SupervisorView withPeers(UnaryOperator<PeerView> change) {
     Map<String, PrimaryView> masters = new LinkedHashMap<>();
-    primaries.forEach(
-        (name, master) ->
-            masters.put(name, master.withPeers(master.peers().stream().map(change).toList())));
+    primaries.forEach((name, master) ->
+        masters.put(name, master.withPeers(master.peers().stream().map(change).toList())));
     return new SupervisorView(
         myId,
         currentEpoch,

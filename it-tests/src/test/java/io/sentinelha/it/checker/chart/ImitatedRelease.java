@@ -140,18 +140,16 @@ final class ImitatedRelease implements AutoCloseable {
     if (ending != LifeSchedule.Ending.FORCED_DELETION) {
       List<Callable<Boolean>> stops = new ArrayList<>();
       for (ImitatedPod pod : servers) {
-        stops.add(
-            () -> {
-              pod.stop();
-              return true;
-            });
+        stops.add(() -> {
+          pod.stop();
+          return true;
+        });
       }
       if (ending == LifeSchedule.Ending.UNINSTALL && !leavesFirst) {
-        stops.add(
-            () -> {
-              runJob("leave");
-              return true;
-            });
+        stops.add(() -> {
+          runJob("leave");
+          return true;
+        });
       }
       ParallelTasks.run(stops, stops.size());
     }

@@ -42,9 +42,8 @@ final class PodNetwork implements AutoCloseable {
   /** Lets only these names resolve. The file is mounted, so it is overwritten in place. */
   void publish(Predicate<String> exists) throws IOException {
     StringBuilder lines = new StringBuilder("127.0.0.1 localhost\n");
-    names.forEach(
-        (name, host) ->
-            lines.append((exists.test(name) ? " " : "#") + host.inside() + " " + name + "\n"));
+    names.forEach((name, host) ->
+        lines.append((exists.test(name) ? " " : "#") + host.inside() + " " + name + "\n"));
     Files.writeString(directory.resolve("hosts"), lines, StandardOpenOption.CREATE);
   }
 

@@ -82,9 +82,8 @@ record RenderedRelease(String namespace, List<JsonNode> objects) {
   JsonNode pod(String component) {
     return objects.stream()
         .map(object -> object.at("/spec/template"))
-        .filter(
-            pod ->
-                pod.at("/metadata/labels/app.kubernetes.io~1component").asText().equals(component))
+        .filter(pod ->
+            pod.at("/metadata/labels/app.kubernetes.io~1component").asText().equals(component))
         .findFirst()
         .orElseThrow()
         .path("spec");

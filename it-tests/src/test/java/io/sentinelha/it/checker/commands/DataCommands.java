@@ -100,13 +100,11 @@ final class DataCommands {
       if (mode.flushes()) {
         data.keySet().removeIf(mode::covers);
       }
-      saved.forEach(
-          (name, value) -> {
-            if (mode.covers(name)
-                && (mode == RestoreMode.OVERWRITE_CARTS || !data.containsKey(name))) {
-              data.put(name, value);
-            }
-          });
+      saved.forEach((name, value) -> {
+        if (mode.covers(name) && (mode == RestoreMode.OVERWRITE_CARTS || !data.containsKey(name))) {
+          data.put(name, value);
+        }
+      });
     }
 
     @Override

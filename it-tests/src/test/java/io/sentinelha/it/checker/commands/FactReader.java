@@ -42,10 +42,8 @@ record FactReader(CheckedGroup group, boolean ignoresTemporaryKeys) {
         }
         own.put(FactKind.LOGIN, logins(connection));
       }
-      own.forEach(
-          (kind, values) ->
-              values.forEach(
-                  (name, value) -> facts.put(new Fact(process.name, kind, name), value)));
+      own.forEach((kind, values) ->
+          values.forEach((name, value) -> facts.put(new Fact(process.name, kind, name), value)));
     }
     GroupFacts all = new GroupFacts(master.name, facts);
     requireLoginsAtProxies(all.of(master.name, FactKind.LOGIN).keySet());

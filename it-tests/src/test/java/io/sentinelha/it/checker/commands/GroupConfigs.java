@@ -214,10 +214,9 @@ record GroupConfigs(
     }
     return shape.nodes().stream()
         .skip(1)
-        .map(
-            node ->
-                "sentinel known-replica %s 127.0.0.1 %d\n"
-                    .formatted(GroupShape.MASTER, ports.get(node)))
+        .map(node ->
+            "sentinel known-replica %s 127.0.0.1 %d\n"
+                .formatted(GroupShape.MASTER, ports.get(node)))
         .collect(Collectors.joining("", line, ""));
   }
 

@@ -48,12 +48,11 @@ record GroupFacts(String master, Map<Fact, String> values) {
   /** The facts of one kind on one process, by name. */
   Map<String, String> of(String process, FactKind kind) {
     Map<String, String> found = new HashMap<>();
-    values.forEach(
-        (fact, value) -> {
-          if (fact.kind() == kind && fact.process().equals(process)) {
-            found.put(fact.name(), value);
-          }
-        });
+    values.forEach((fact, value) -> {
+      if (fact.kind() == kind && fact.process().equals(process)) {
+        found.put(fact.name(), value);
+      }
+    });
     return found;
   }
 

@@ -132,13 +132,12 @@ final class ComparedGroup implements AutoCloseable {
       clients.require(master.port, "EVAL", SET_EXPIRING, "0", "session", "240", "1000", "250");
       refreshCounters(master.port);
     }
-    start(
-        () -> {
-          for (int i = 0; i < LocalGroup.NODES; i++) {
-            processes.replaceSupervisor(i, names.onMachine(i, program.command()));
-            supervisors.add(supervisor(i));
-          }
-        });
+    start(() -> {
+      for (int i = 0; i < LocalGroup.NODES; i++) {
+        processes.replaceSupervisor(i, names.onMachine(i, program.command()));
+        supervisors.add(supervisor(i));
+      }
+    });
     if (!failureStatuses().isEmpty() || !Polling.until(START, () -> isKnownToSupervisors(master))) {
       throw new IllegalStateException("the supervisors do not find the group; see " + directory);
     }
@@ -284,16 +283,13 @@ final class ComparedGroup implements AutoCloseable {
             .map(server -> "" + server.port)
             .toList();
     return processes.supervisors().stream()
-        .allMatch(
-            supervisor -> {
-              var seen =
-                  RespClient.toMap(clients.call(supervisor.port, "SENTINEL", "MASTER", NAME));
-              return String.valueOf(master.port).equals(seen.get("port"))
-                  && "master".equals(seen.get("flags"))
-                  && healthyPorts(supervisor, "REPLICAS", "slave").containsAll(replicas)
-                  && healthyPorts(supervisor, "SENTINELS", "sentinel").size()
-                      >= supervisors.size() - 1;
-            });
+        .allMatch(supervisor -> {
+          var seen = RespClient.toMap(clients.call(supervisor.port, "SENTINEL", "MASTER", NAME));
+          return String.valueOf(master.port).equals(seen.get("port"))
+              && "master".equals(seen.get("flags"))
+              && healthyPorts(supervisor, "REPLICAS", "slave").containsAll(replicas)
+              && healthyPorts(supervisor, "SENTINELS", "sentinel").size() >= supervisors.size() - 1;
+        });
   }
 
   private List<String> healthyPorts(ServerProcess supervisor, String listing, String flags) {
@@ -360,14 +356,13 @@ final class ComparedGroup implements AutoCloseable {
 
   void startSupervisors() throws IOException, InterruptedException {
     noteFailures();
-    start(
-        () -> {
-          for (ServerProcess supervisor : processes.supervisors()) {
-            if (!supervisor.isAlive()) {
-              supervisor.restart();
-            }
-          }
-        });
+    start(() -> {
+      for (ServerProcess supervisor : processes.supervisors()) {
+        if (!supervisor.isAlive()) {
+          supervisor.restart();
+        }
+      }
+    });
     areSupervisorsStopped = false;
   }
 

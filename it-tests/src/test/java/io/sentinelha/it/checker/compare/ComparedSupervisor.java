@@ -86,14 +86,12 @@ record ComparedSupervisor(ServerProcess process, Path directory, Deployment depl
   private List<String> template(String group, String host, int port) throws IOException {
     String monitor = "sentinel monitor " + group + " ";
     return Files.readAllLines(home().resolve(FILE)).stream()
-        .filter(
-            line ->
-                !STATE.matcher(line).matches() || (deployment.hasFixedId() && line.startsWith(ID)))
-        .map(
-            line ->
-                line.startsWith(monitor)
-                    ? monitor + host + " " + port + line.substring(line.lastIndexOf(' '))
-                    : line)
+        .filter(line ->
+            !STATE.matcher(line).matches() || (deployment.hasFixedId() && line.startsWith(ID)))
+        .map(line ->
+            line.startsWith(monitor)
+                ? monitor + host + " " + port + line.substring(line.lastIndexOf(' '))
+                : line)
         .toList();
   }
 

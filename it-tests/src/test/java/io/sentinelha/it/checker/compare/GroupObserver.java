@@ -232,10 +232,9 @@ final class GroupObserver {
   boolean isConverged() {
     return servers.stream()
         .filter(other -> !other.equals(master))
-        .allMatch(
-            other ->
-                other.isLinkedTo(master.server)
-                    || (!other.server.isRunning() && !other.server.isReplaced));
+        .allMatch(other ->
+            other.isLinkedTo(master.server)
+                || (!other.server.isRunning() && !other.server.isReplaced));
   }
 
   /** Whether a supervisor's REPLICAOF erased an unrelated server, or the last copy of the keys. */

@@ -77,11 +77,10 @@ final class RoutineInjector {
 
   private void restart(List<ServerProcess> supervisors) throws IOException, InterruptedException {
     group.servers.forEach(server -> server.isInChangedLine = false);
-    clock.stoppedDuring(
-        () -> {
-          group.stopSupervisors(supervisors);
-          group.startSupervisors();
-        });
+    clock.stoppedDuring(() -> {
+      group.stopSupervisors(supervisors);
+      group.startSupervisors();
+    });
   }
 
   boolean reset() {

@@ -306,11 +306,8 @@ final class ScenarioRun {
       throws IOException {
     // An import that succeeds discards the earlier writes, as the operator asked.
     Optional<Long> imported =
-        injector.importNanos.filter(
-            any ->
-                holder
-                    .filter(h -> GroupKeys.OUTSIDE.countOn(group.clients, h.port) > 0)
-                    .isPresent());
+        injector.importNanos.filter(any ->
+            holder.filter(h -> GroupKeys.OUTSIDE.countOn(group.clients, h.port) > 0).isPresent());
     List<Acknowledged> all =
         writer.acknowledged().stream()
             .filter(write -> clock.wasRunningAt(write.nanos()))
@@ -338,11 +335,10 @@ final class ScenarioRun {
 
   private boolean isOnEmptiedMaster(Acknowledged write) {
     return observer.emptiedMasters.stream()
-        .anyMatch(
-            master ->
-                master.port() == write.port()
-                    && master.fromNanos() <= write.nanos()
-                    && write.nanos() <= master.toNanos());
+        .anyMatch(master ->
+            master.port() == write.port()
+                && master.fromNanos() <= write.nanos()
+                && write.nanos() <= master.toNanos());
   }
 
   /** Comes last, because the request can change the data. */

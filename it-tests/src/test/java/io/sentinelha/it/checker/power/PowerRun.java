@@ -132,15 +132,14 @@ final class PowerRun {
       throws InterruptedException, ExecutionException {
     List<Callable<Seat>> scripts = new ArrayList<>();
     for (Seat seat : Seat.values()) {
-      scripts.add(
-          () -> {
-            for (int i = 0; i < wave.size(); i++) {
-              if (wave.get(i).seat() == seat) {
-                perform(name + " step " + (i + 1), wave.get(i));
-              }
-            }
-            return seat;
-          });
+      scripts.add(() -> {
+        for (int i = 0; i < wave.size(); i++) {
+          if (wave.get(i).seat() == seat) {
+            perform(name + " step " + (i + 1), wave.get(i));
+          }
+        }
+        return seat;
+      });
     }
     ParallelTasks.run(scripts, scripts.size());
   }

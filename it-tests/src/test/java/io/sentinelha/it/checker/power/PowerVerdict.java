@@ -44,15 +44,14 @@ final class PowerVerdict {
       }
     }
     new TreeMap<>(product.shutdownMillis())
-        .forEach(
-            (step, millis) -> {
-              long plain = reference.shutdownMillis().getOrDefault(step, 0L);
-              if (millis > plain + SHUTDOWN_ALLOWANCE_MILLIS) {
-                violations.add(
-                    "slow shutdown: %s: %s, and %s with the plain unit"
-                        .formatted(step, seconds(millis), seconds(plain)));
-              }
-            });
+        .forEach((step, millis) -> {
+          long plain = reference.shutdownMillis().getOrDefault(step, 0L);
+          if (millis > plain + SHUTDOWN_ALLOWANCE_MILLIS) {
+            violations.add(
+                "slow shutdown: %s: %s, and %s with the plain unit"
+                    .formatted(step, seconds(millis), seconds(plain)));
+          }
+        });
     return violations;
   }
 

@@ -173,35 +173,32 @@ final class CheckedSite implements AutoCloseable {
 
   /** Waits until all replicas work, and each supervisor knows this site and nothing else. */
   void awaitHealthy() throws InterruptedException {
-    Eventually.holds(
-        () -> {
-          SiteProcess master = master();
-          requireReplicasOf(master);
-          for (SiteProcess supervisor : supervisors) {
-            String flags =
-                RespClient.toMap(supervisor.call("SENTINEL MASTER " + NAME)).get("flags");
-            require(
-                masterAt(supervisor) == master && "master".equals(flags),
-                supervisor + " does not take " + master + " for a healthy master: " + flags);
-            requireListed(supervisor, "SENTINELS", supervisors.size() - 1);
-            requireListed(supervisor, "REPLICAS", nodes.size() - 1);
-          }
-        });
+    Eventually.holds(() -> {
+      SiteProcess master = master();
+      requireReplicasOf(master);
+      for (SiteProcess supervisor : supervisors) {
+        String flags = RespClient.toMap(supervisor.call("SENTINEL MASTER " + NAME)).get("flags");
+        require(
+            masterAt(supervisor) == master && "master".equals(flags),
+            supervisor + " does not take " + master + " for a healthy master: " + flags);
+        requireListed(supervisor, "SENTINELS", supervisors.size() - 1);
+        requireListed(supervisor, "REPLICAS", nodes.size() - 1);
+      }
+    });
   }
 
   /** Waits until the first supervisor has the INFO of a node that has restarted. */
   void awaitSeen(SiteProcess node) throws IOException, InterruptedException {
     String runId = node.info("run_id");
     SiteProcess supervisor = supervisors.get(0);
-    Eventually.holds(
-        () -> {
-          List<RespValue> entries =
-              new ArrayList<>(RespClient.elements(supervisor.call("SENTINEL REPLICAS " + NAME)));
-          entries.add(supervisor.call("SENTINEL MASTER " + NAME));
-          require(
-              entries.stream().anyMatch(entry -> RespClient.toMap(entry).containsValue(runId)),
-              supervisor + " does not see " + node);
-        });
+    Eventually.holds(() -> {
+      List<RespValue> entries =
+          new ArrayList<>(RespClient.elements(supervisor.call("SENTINEL REPLICAS " + NAME)));
+      entries.add(supervisor.call("SENTINEL MASTER " + NAME));
+      require(
+          entries.stream().anyMatch(entry -> RespClient.toMap(entry).containsValue(runId)),
+          supervisor + " does not see " + node);
+    });
   }
 
   private void requireReplicasOf(SiteProcess master) throws IOException {

@@ -60,16 +60,15 @@ final class ClientModel {
   /** Adds, changes and deletes keys. A batch can be repeated, as after a refusal by the guard. */
   void write(SiteProcess target) throws InterruptedException {
     round++;
-    Eventually.holds(
-        () -> {
-          try (RespClient client = target.connect(user)) {
-            for (int i = 0; round == 1 && i < INITIAL_KEYS; i++) {
-              set(client, WriteStyle.COMMAND, 0, initialKey(i));
-            }
-            writeBatch(client, 0);
-            writeBatch(client, source.has(SourceTrait.MORE_DATABASES) ? 20 : 3);
-          }
-        });
+    Eventually.holds(() -> {
+      try (RespClient client = target.connect(user)) {
+        for (int i = 0; round == 1 && i < INITIAL_KEYS; i++) {
+          set(client, WriteStyle.COMMAND, 0, initialKey(i));
+        }
+        writeBatch(client, 0);
+        writeBatch(client, source.has(SourceTrait.MORE_DATABASES) ? 20 : 3);
+      }
+    });
   }
 
   private void writeBatch(RespClient client, int database) throws IOException {

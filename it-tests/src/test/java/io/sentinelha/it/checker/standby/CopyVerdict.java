@@ -53,21 +53,20 @@ record CopyVerdict(SitePair pair) {
     pair.clients().requireOn(List.of(pair.source().master()));
     pair.clients().write(pair.source().master());
     AtomicLong lastUncritical = new AtomicLong(System.nanoTime());
-    Eventually.holds(
-        () -> {
-          SiteFindings findings = standby.findings();
-          if (findings.critical().isEmpty()) {
-            lastUncritical.set(System.nanoTime());
-          } else if (System.nanoTime() - lastUncritical.get() > OPERATOR_DELAY.toNanos()) {
-            return;
-          }
-          require(findings.isEmpty(), "status says " + findings);
-          for (SiteProcess node : standby.nodes) {
-            RuleViolation.throwIfAny(
-                "status has no finding about the standby, but on " + node,
-                pair.clients().differences(node));
-          }
-        });
+    Eventually.holds(() -> {
+      SiteFindings findings = standby.findings();
+      if (findings.critical().isEmpty()) {
+        lastUncritical.set(System.nanoTime());
+      } else if (System.nanoTime() - lastUncritical.get() > OPERATOR_DELAY.toNanos()) {
+        return;
+      }
+      require(findings.isEmpty(), "status says " + findings);
+      for (SiteProcess node : standby.nodes) {
+        RuleViolation.throwIfAny(
+            "status has no finding about the standby, but on " + node,
+            pair.clients().differences(node));
+      }
+    });
     return standby.findings().critical();
   }
 

@@ -170,10 +170,8 @@ record MaintenanceSteps(
     String key = ClientModel.initialKey(1);
     Eventually.holds(() -> source.master().call(SiteConfigs.RENAMED_UNLINK + " " + key));
     pair.clients().noteDeleted(key);
-    Eventually.holds(
-        () ->
-            require(
-                !standby.findings().critical().isEmpty(), "status overlooks a skipped command"));
+    Eventually.holds(() ->
+        require(!standby.findings().critical().isEmpty(), "status overlooks a skipped command"));
     standby.restartWith("rename-command UNLINK", SiteConfigs.RENAMED_UNLINK);
     var unused = new CopyVerdict(pair).followOrRepair();
   }

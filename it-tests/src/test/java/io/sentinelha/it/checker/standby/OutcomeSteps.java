@@ -202,16 +202,13 @@ record OutcomeSteps(
     source.startNew();
     if (isWrittenTo) {
       Eventually.holds(() -> source.master().call("MSET a 1 b 2 c 3"));
-      Eventually.holds(
-          () ->
-              require(
-                  standby.standbyStatus("source-keys").equals("3"), "the link misses the keys"));
+      Eventually.holds(() ->
+          require(standby.standbyStatus("source-keys").equals("3"), "the link misses the keys"));
     }
-    Eventually.holds(
-        () ->
-            require(
-                !standby.findings().critical().isEmpty() || standby.master().data().isEmpty(),
-                "status overlooks an empty source: " + standby.findings()));
+    Eventually.holds(() ->
+        require(
+            !standby.findings().critical().isEmpty() || standby.master().data().isEmpty(),
+            "status overlooks an empty source: " + standby.findings()));
     clients.requireOn(standby.nodes);
     require(
         pair.attempt("follow --discard --yes").status() != 0,

@@ -139,16 +139,15 @@ record SiteConfigs(SiteShape shape, Optional<TestAuthority> certificate, int lin
 
   private String tlsFiles(String authority, String own, String key) {
     return certificate
-        .map(
-            files ->
-                "%s %s\n%s %s\n%s %s\n"
-                    .formatted(
-                        authority,
-                        files.certificateFile(),
-                        own,
-                        files.certificateFile(),
-                        key,
-                        files.keyFile()))
+        .map(files ->
+            "%s %s\n%s %s\n%s %s\n"
+                .formatted(
+                    authority,
+                    files.certificateFile(),
+                    own,
+                    files.certificateFile(),
+                    key,
+                    files.keyFile()))
         .orElse("");
   }
 

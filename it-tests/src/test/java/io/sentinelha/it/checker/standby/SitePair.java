@@ -59,11 +59,10 @@ record SitePair(
   }
 
   void awaitSurvey() throws InterruptedException {
-    Eventually.holds(
-        () ->
-            require(
-                !standby.standbyStatus("source-address").isEmpty(),
-                "the link does not find the source: " + standby.standbyStatus("source-problem")));
+    Eventually.holds(() ->
+        require(
+            !standby.standbyStatus("source-address").isEmpty(),
+            "the link does not find the source: " + standby.standbyStatus("source-problem")));
   }
 
   /** Runs a subcommand of {@code sentinel standby} at the standby. */

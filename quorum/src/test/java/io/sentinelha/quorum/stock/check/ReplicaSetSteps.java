@@ -99,10 +99,9 @@ record ReplicaSetSteps(StockBounds bounds, World world, Consumer<World> successo
     List<ConfirmationRule> answers =
         Arrays.stream(world.supervisors)
             .filter(supervisor -> supervisor.master == master)
-            .map(
-                supervisor ->
-                    ConfirmationRule.of(
-                        Optional.ofNullable(supervisor.record), SupervisorSteps.allServers(bounds)))
+            .map(supervisor ->
+                ConfirmationRule.of(
+                    Optional.ofNullable(supervisor.record), SupervisorSteps.allServers(bounds)))
             .toList();
     for (int i = 0; i < answers.size(); i++) {
       for (int j = i; j < answers.size(); j++) {

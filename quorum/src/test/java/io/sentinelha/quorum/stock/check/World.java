@@ -224,12 +224,11 @@ final class World implements Cloneable {
 
   static long code(Optional<Succession> succession) {
     return succession
-        .map(
-            last ->
-                last.start().id().hashCode()
-                    | last.start().offset() << 20
-                    | (long) last.closed().size() << 30
-                    | last.epoch() << 36)
+        .map(last ->
+            last.start().id().hashCode()
+                | last.start().offset() << 20
+                | (long) last.closed().size() << 30
+                | last.epoch() << 36)
         .orElse(0L);
   }
 

@@ -135,15 +135,14 @@ final class Leader {
     if (change.setWithoutQuorum().isPresent()) {
       return;
     }
-    chosen.forEach(
-        (address, report) -> {
-          int server = Server.indexOf(address);
-          if (change.source().equals(Optional.of(report))) {
-            all.sources().add(new Source(server, report.position()));
-          }
-          if (change.isUpToDate(report)) {
-            all.leads().add(new Lead(server, report.id(), change.nextView(), report.position()));
-          }
-        });
+    chosen.forEach((address, report) -> {
+      int server = Server.indexOf(address);
+      if (change.source().equals(Optional.of(report))) {
+        all.sources().add(new Source(server, report.position()));
+      }
+      if (change.isUpToDate(report)) {
+        all.leads().add(new Lead(server, report.id(), change.nextView(), report.position()));
+      }
+    });
   }
 }

@@ -309,11 +309,10 @@ final class ProtocolModel {
       long offset =
           master
               .view()
-              .confirmedOffset(
-                  id ->
-                      id.equals(master.state.id())
-                          ? log.length()
-                          : master.acknowledged.getOrDefault(id, -1));
+              .confirmedOffset(id ->
+                  id.equals(master.state.id())
+                      ? log.length()
+                      : master.acknowledged.getOrDefault(id, -1));
       confirm(state, log.substring(0, (int) Math.max(0, offset)), master.view().term());
     }
   }
@@ -469,12 +468,11 @@ final class ProtocolModel {
       next.servers[i] = from.servers[i].copy();
       next.servers[i].snapshot = null;
       restart(next, i, snapshot, false);
-      from.confirmed.forEach(
-          (write, term) -> {
-            if (snapshot.log().indexOf(write) >= 0) {
-              saved.put(write, term);
-            }
-          });
+      from.confirmed.forEach((write, term) -> {
+        if (snapshot.log().indexOf(write) >= 0) {
+          saved.put(write, term);
+        }
+      });
     }
     next.confirmed = Map.copyOf(saved);
     Arrays.setAll(next.leaders, l -> from.leaders[l].withoutReports());
@@ -502,15 +500,14 @@ final class ProtocolModel {
         state.leaders[l] = leader.withoutReports();
       }
       if (leader.sent != null) {
-        state.confirmed.forEach(
-            (write, term) -> {
-              if (leader.term.isAfter(term) && leader.startLog.indexOf(write) < 0) {
-                state.violation =
-                    String.format(
-                        "G1: the master of term %s lacks write %s, confirmed in term %s",
-                        leader.term, write, term);
-              }
-            });
+        state.confirmed.forEach((write, term) -> {
+          if (leader.term.isAfter(term) && leader.startLog.indexOf(write) < 0) {
+            state.violation =
+                String.format(
+                    "G1: the master of term %s lacks write %s, confirmed in term %s",
+                    leader.term, write, term);
+          }
+        });
       }
     }
     return state;

@@ -42,7 +42,8 @@ enum ProtocolMutation {
       "public boolean isAfter(",
       """
       public boolean equals(Object other) { return other instanceof Term t && t.epoch == epoch; }
-      public boolean isAfter("""),
+      public boolean isAfter(\
+      """),
   NON_MEMBER_LEADS("ServerState", "&& next.hasMember(id)", ""),
   FEWER_THAN_K_PLUS_ONE_PROMISES("ViewChange", "|| promisesIn(set) < set.writeQuorum()", ""),
   PREDECESSOR_TAKEN_FOR_SUCCESSOR("ViewChange", "!known.contains(member)", "false"),

@@ -64,20 +64,20 @@ final class InfoSections {
       line.accept("redis_version", DataEngine.REDIS_VERSION);
       line.constants(
           """
-        redis_git_sha1:00000000
-        redis_git_dirty:0
-        redis_build_id:0
-        redis_mode:standalone
-        """);
+          redis_git_sha1:00000000
+          redis_git_dirty:0
+          redis_build_id:0
+          redis_mode:standalone
+          """);
       line.accept("os", os);
       line.constants(
           """
-        arch_bits:64
-        monotonic_clock:System.nanoTime
-        multiplexing_api:epoll
-        atomicvar_api:java
-        gcc_version:0.0.0
-        """);
+          arch_bits:64
+          monotonic_clock:System.nanoTime
+          multiplexing_api:epoll
+          atomicvar_api:java
+          gcc_version:0.0.0
+          """);
       line.accept("process_id", pid);
       line.accept("process_supervised", "no");
       line.accept("run_id", engine.runId());

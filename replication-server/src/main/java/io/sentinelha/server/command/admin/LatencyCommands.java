@@ -37,11 +37,10 @@ record LatencyCommands(LatencyMonitor latency) {
   private void latest(DataCall call) {
     Map<String, Series> events = latency.events();
     ReplyBuffer reply = call.reply().array(events.size());
-    events.forEach(
-        (name, series) -> {
-          reply.array(4).bulk(name).integer(series.latest().seconds());
-          reply.integer(series.latest().millis()).integer(series.longest());
-        });
+    events.forEach((name, series) -> {
+      reply.array(4).bulk(name).integer(series.latest().seconds());
+      reply.integer(series.latest().millis()).integer(series.longest());
+    });
   }
 
   private void history(DataCall call) {

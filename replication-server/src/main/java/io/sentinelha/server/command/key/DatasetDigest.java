@@ -76,13 +76,12 @@ final class DatasetDigest {
       }
       mix(all, number(db.index()));
       db.keys()
-          .forEach(
-              item -> {
-                Arrays.fill(one, (byte) 0);
-                mix(one, Items.keySlice(item));
-                add(one, item);
-                xor(all, Slice.of(one));
-              });
+          .forEach(item -> {
+            Arrays.fill(one, (byte) 0);
+            mix(one, Items.keySlice(item));
+            add(one, item);
+            xor(all, Slice.of(one));
+          });
     }
     return all;
   }

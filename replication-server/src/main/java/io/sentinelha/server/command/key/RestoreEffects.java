@@ -40,9 +40,8 @@ final class RestoreEffects {
     call.propagate(arguments);
     if (converts && item instanceof HeapEntry entry && entry.value() instanceof HashValue hash) {
       fieldsByExpiry(hash)
-          .forEach(
-              (at, names) ->
-                  call.propagate("HPEXPIREAT", args.slice(1), at, "FIELDS", names.size(), names));
+          .forEach((at, names) ->
+              call.propagate("HPEXPIREAT", args.slice(1), at, "FIELDS", names.size(), names));
     }
   }
 

@@ -19,13 +19,12 @@ final class ScanCommands {
     List<byte[]> found = new ArrayList<>();
     call.db()
         .keys()
-        .forEach(
-            item -> {
-              byte[] key = Items.key(item);
-              if (matches(item, key, glob, null) && !call.engine().keys().isExpired(item)) {
-                found.add(key);
-              }
-            });
+        .forEach(item -> {
+          byte[] key = Items.key(item);
+          if (matches(item, key, glob, null) && !call.engine().keys().isExpired(item)) {
+            found.add(key);
+          }
+        });
     call.reply().array(found.size());
     found.forEach(key -> call.reply().bulk(key));
   }

@@ -184,37 +184,35 @@ final class ZsetAlgebra {
 
   private static void unite(Request request, ZsetValue result) {
     for (ScoredSource source : request.sources) {
-      source.forEach(
-          (member, score) -> {
-            double weighted = orZero(request.aggregate.weighted(source, score));
-            double before = result.score(member.array(), member.start(), member.length());
-            if (before == 0) { // A score of -0 would not be replaced by 0, which equals it.
-              result.remove(member.array(), member.start(), member.length());
-            }
-            put(
-                result,
-                member,
-                Double.isNaN(before) ? weighted : request.aggregate.of(before, weighted));
-            return true;
-          });
+      source.forEach((member, score) -> {
+        double weighted = orZero(request.aggregate.weighted(source, score));
+        double before = result.score(member.array(), member.start(), member.length());
+        if (before == 0) { // A score of -0 would not be replaced by 0, which equals it.
+          result.remove(member.array(), member.start(), member.length());
+        }
+        put(
+            result,
+            member,
+            Double.isNaN(before) ? weighted : request.aggregate.of(before, weighted));
+        return true;
+      });
     }
   }
 
   private static void intersect(Request request, ScoredSource.ScoreVisitor into) {
     List<ScoredSource> sources = request.sources;
     ScoredSource first = sources.get(0);
-    first.forEach(
-        (member, score) -> {
-          double all = orZero(request.aggregate.weighted(first, score));
-          for (int i = 1; i < sources.size(); i++) {
-            double other = sources.get(i).score(member);
-            if (Double.isNaN(other)) {
-              return true;
-            }
-            all = request.aggregate.of(all, request.aggregate.weighted(sources.get(i), other));
-          }
-          return into.accept(member, all);
-        });
+    first.forEach((member, score) -> {
+      double all = orZero(request.aggregate.weighted(first, score));
+      for (int i = 1; i < sources.size(); i++) {
+        double other = sources.get(i).score(member);
+        if (Double.isNaN(other)) {
+          return true;
+        }
+        all = request.aggregate.of(all, request.aggregate.weighted(sources.get(i), other));
+      }
+      return into.accept(member, all);
+    });
   }
 
   private static void subtract(Request request, ZsetValue result) {
@@ -223,21 +221,19 @@ final class ZsetAlgebra {
     long inOthers = others.stream().mapToLong(ScoredSource::size).sum();
     boolean removes =
         CollectionCommandSupport.isCheaperToRemove(first.size(), others.size(), inOthers);
-    first.forEach(
-        (member, score) -> {
-          if (removes || others.stream().allMatch(other -> Double.isNaN(other.score(member)))) {
-            put(result, member, score);
-          }
-          return true;
-        });
+    first.forEach((member, score) -> {
+      if (removes || others.stream().allMatch(other -> Double.isNaN(other.score(member)))) {
+        put(result, member, score);
+      }
+      return true;
+    });
     for (int i = 0; removes && i < others.size(); i++) {
       others
           .get(i)
-          .forEach(
-              (member, score) -> {
-                result.remove(member.array(), member.start(), member.length());
-                return true;
-              });
+          .forEach((member, score) -> {
+            result.remove(member.array(), member.start(), member.length());
+            return true;
+          });
     }
   }
 

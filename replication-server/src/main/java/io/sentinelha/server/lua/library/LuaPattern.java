@@ -26,11 +26,10 @@ final class LuaPattern {
   /** The character class of {@code %x} for each byte x. */
   private static final List<BitSet> CLASSES =
       IntStream.range(0, 256)
-          .mapToObj(
-              letter ->
-                  IntStream.range(0, 256)
-                      .filter(named((char) letter))
-                      .collect(BitSet::new, BitSet::set, BitSet::or))
+          .mapToObj(letter ->
+              IntStream.range(0, 256)
+                  .filter(named((char) letter))
+                  .collect(BitSet::new, BitSet::set, BitSet::or))
           .toList();
 
   /** Matches the rest of a pattern at an offset; returns the end of the match, or -1. */

@@ -33,12 +33,11 @@ public final class HelperThread implements Executor, AutoCloseable {
   public HelperThread(String name, boolean yields) {
     this.yields = yields;
     service =
-        Executors.newSingleThreadExecutor(
-            task -> {
-              Thread thread = new Thread(task, name);
-              thread.setDaemon(true);
-              return thread;
-            });
+        Executors.newSingleThreadExecutor(task -> {
+          Thread thread = new Thread(task, name);
+          thread.setDaemon(true);
+          return thread;
+        });
   }
 
   /** Throws {@link RejectedExecutionException} after {@link #close}. */

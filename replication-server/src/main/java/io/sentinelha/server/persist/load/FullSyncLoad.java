@@ -150,17 +150,16 @@ public final class FullSyncLoad {
     // Do not allocate memory on the strength of the size that the master announced.
     RdbInput input = RdbInput.of(in, Long.MAX_VALUE);
     new RdbReader(input, engine.encodingLimits())
-        .read(
-            batch -> {
-              checkpoint();
-              LoadMemory.FULL_SYNC.require(0); // Small values report no allocation.
-              if (fallback != null && fallback.isDue(databases)) {
-                throw LoadMemory.FULL_SYNC.shortage();
-              }
-              loader.applyBatch(batch);
-              progress.read(input.offset());
-              return batch.clear();
-            });
+        .read(batch -> {
+          checkpoint();
+          LoadMemory.FULL_SYNC.require(0); // Small values report no allocation.
+          if (fallback != null && fallback.isDue(databases)) {
+            throw LoadMemory.FULL_SYNC.shortage();
+          }
+          loader.applyBatch(batch);
+          progress.read(input.offset());
+          return batch.clear();
+        });
   }
 
   private void checkpoint() throws IOException {

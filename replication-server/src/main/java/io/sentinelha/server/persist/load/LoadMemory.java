@@ -35,14 +35,13 @@ enum LoadMemory {
 
   /** Runs a task, and checks each allocation that it reports. Only for a helper thread. */
   void guard(Task task) throws IOException {
-    Allocations.listen(
-        bytes -> {
-          try {
-            require(bytes);
-          } catch (IOException e) {
-            throw new UncheckedIOException(e);
-          }
-        });
+    Allocations.listen(bytes -> {
+      try {
+        require(bytes);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    });
     try {
       task.run();
     } catch (UncheckedIOException e) {

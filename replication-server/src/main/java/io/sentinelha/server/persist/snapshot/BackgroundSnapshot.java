@@ -98,15 +98,14 @@ final class BackgroundSnapshot {
       size = 0;
       pending.incrementAndGet();
       batches.add(full);
-      helper.execute(
-          () -> {
-            Object[] next = batches.peek(); // It stays queued, so that it can be dropped too.
-            if (next != null) {
-              encode(() -> items(database, next));
-              batches.remove(next);
-            }
-            pending.decrementAndGet();
-          });
+      helper.execute(() -> {
+        Object[] next = batches.peek(); // It stays queued, so that it can be dropped too.
+        if (next != null) {
+          encode(() -> items(database, next));
+          batches.remove(next);
+        }
+        pending.decrementAndGet();
+      });
     }
   }
 
@@ -173,16 +172,14 @@ final class BackgroundSnapshot {
   }
 
   private void end() {
-    helper.execute(
-        () -> {
-          encode(
-              () -> {
-                encoder.end();
-                out.prepare();
-                finish();
-              });
-          finished = true;
-        });
+    helper.execute(() -> {
+      encode(() -> {
+        encoder.end();
+        out.prepare();
+        finish();
+      });
+      finished = true;
+    });
   }
 
   /** A cancelled snapshot must not replace a file that was written since. */
@@ -222,11 +219,10 @@ final class BackgroundSnapshot {
     }
     close();
     scanIndex = databases.size();
-    helper.execute(
-        () -> {
-          out.abort();
-          finished = true;
-        });
+    helper.execute(() -> {
+      out.abort();
+      finished = true;
+    });
   }
 
   /** The cause of the failure, or null. */

@@ -14,9 +14,8 @@ public record SnapshotDatabase(int index, Keyspace keys, long size, long expirin
   public static List<SnapshotDatabase> of(Databases databases) {
     return databases.stream()
         .filter(db -> db.keys().size() > 0)
-        .map(
-            db ->
-                new SnapshotDatabase(db.index(), db.keys(), db.keys().size(), db.keys().expiring()))
+        .map(db ->
+            new SnapshotDatabase(db.index(), db.keys(), db.keys().size(), db.keys().expiring()))
         .toList();
   }
 }

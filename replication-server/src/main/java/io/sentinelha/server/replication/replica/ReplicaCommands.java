@@ -41,11 +41,10 @@ record ReplicaCommands(ReplicationContext parts, RoleManager upstream) {
     CommandGuard.Switch readOnly =
         registry.guard(CommandGuard.GuardStage.READ_ONLY, this::mayWrite);
     CommandGuard.Switch stale = registry.guard(CommandGuard.GuardStage.STALE, this::mayRead);
-    registry.onRole(
-        isReplica -> {
-          readOnly.set(isReplica);
-          stale.set(isReplica);
-        });
+    registry.onRole(isReplica -> {
+      readOnly.set(isReplica);
+      stale.set(isReplica);
+    });
     registry
         .table(ReplicaCommands.class, "replica.txt")
         .on("replicaof", this::replicaOf)

@@ -95,18 +95,17 @@ final class AcknowledgedFile {
     }
     isUnsynced = false;
     isSyncing = true;
-    helper.execute(
-        () -> {
-          try {
-            open.force(false);
-          } catch (ClosedChannelException e) {
-            log.debug("{} was closed before its sync", NAME);
-          } catch (IOException e) {
-            log.error("syncing {} failed: {}. Check the disk", NAME, e.toString());
-          } finally {
-            isSyncing = false;
-          }
-        });
+    helper.execute(() -> {
+      try {
+        open.force(false);
+      } catch (ClosedChannelException e) {
+        log.debug("{} was closed before its sync", NAME);
+      } catch (IOException e) {
+        log.error("syncing {} failed: {}. Check the disk", NAME, e.toString());
+      } finally {
+        isSyncing = false;
+      }
+    });
   }
 
   /** The next write opens the file again. */

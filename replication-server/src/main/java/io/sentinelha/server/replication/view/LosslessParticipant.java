@@ -94,13 +94,12 @@ public final class LosslessParticipant {
   /** Reads {@code replication.view}, before the data is loaded. */
   public void open() {
     ViewFile.read(persistence.directory())
-        .ifPresent(
-            file -> {
-              Rank acked = AcknowledgedFile.read(persistence.directory(), file.state().id());
-              state = file.state().acknowledged(acked);
-              savedDurability = file.durability();
-              savedSyncReads = file.syncReads();
-            });
+        .ifPresent(file -> {
+          Rank acked = AcknowledgedFile.read(persistence.directory(), file.state().id());
+          state = file.state().acknowledged(acked);
+          savedDurability = file.durability();
+          savedSyncReads = file.syncReads();
+        });
     if (isManaged()) {
       memberSettings.restore(state, savedSyncReads);
     }

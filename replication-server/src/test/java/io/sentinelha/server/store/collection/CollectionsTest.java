@@ -137,13 +137,12 @@ final class CollectionsTest {
       }
     }
     twins.put(list, model);
-    twins.forEach(
-        (twin, then) -> {
-          assertThat(content(twin, 0, false)).isEqualTo(then);
-          List<String> reversed = content(twin, twin.size() - 1, true);
-          java.util.Collections.reverse(reversed);
-          assertThat(reversed).isEqualTo(then);
-        });
+    twins.forEach((twin, then) -> {
+      assertThat(content(twin, 0, false)).isEqualTo(then);
+      List<String> reversed = content(twin, twin.size() - 1, true);
+      java.util.Collections.reverse(reversed);
+      assertThat(reversed).isEqualTo(then);
+    });
     ListValue read = new ListValue(forms);
     for (int i = 0; i < list.nodes(); i++) {
       read.addListpack(list.listpack(i));

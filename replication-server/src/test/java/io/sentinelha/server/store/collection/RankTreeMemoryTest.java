@@ -24,9 +24,8 @@ final class RankTreeMemoryTest {
   private final List<byte[]> items =
       new ArrayList<>(
           IntStream.range(0, MEMBERS)
-              .mapToObj(
-                  i ->
-                      ByteBuffer.allocate(ItemLayout.SCORE + 4).putInt(ItemLayout.SCORE, i).array())
+              .mapToObj(i ->
+                  ByteBuffer.allocate(ItemLayout.SCORE + 4).putInt(ItemLayout.SCORE, i).array())
               .toList());
 
   @Test

@@ -59,19 +59,17 @@ final class StreamValueTest {
     StringBuilder text = new StringBuilder();
     stream
         .groups()
-        .forEach(
-            group -> {
-              text.append(group.name())
-                  .append(group.lastId())
-                  .append(PendingEntry.first(999, group.pendingFrom(StreamId.MIN)));
-              group
-                  .consumers()
-                  .forEach(
-                      consumer -> {
-                        text.append(consumer.name()).append(consumer.seenAt());
-                        consumer.pendingFrom(StreamId.MIN).forEach(each -> text.append(each.id()));
-                      });
-            });
+        .forEach(group -> {
+          text.append(group.name())
+              .append(group.lastId())
+              .append(PendingEntry.first(999, group.pendingFrom(StreamId.MIN)));
+          group
+              .consumers()
+              .forEach(consumer -> {
+                text.append(consumer.name()).append(consumer.seenAt());
+                consumer.pendingFrom(StreamId.MIN).forEach(each -> text.append(each.id()));
+              });
+        });
     return text.toString();
   }
 
@@ -163,12 +161,11 @@ final class StreamValueTest {
     }
     stream
         .groups()
-        .forEach(
-            each -> {
-              int[] count = {0};
-              each.consumers().forEach(consumer -> count[0] += consumer.pendingCount());
-              assertThat(count[0]).isEqualTo(each.pendingCount());
-            });
+        .forEach(each -> {
+          int[] count = {0};
+          each.consumers().forEach(consumer -> count[0] += consumer.pendingCount());
+          assertThat(count[0]).isEqualTo(each.pendingCount());
+        });
   }
 
   @Test
@@ -178,9 +175,8 @@ final class StreamValueTest {
     }
     stream.delete(List.of(new StreamId(1_005, 0), new StreamId(1_099, 0)));
     StreamValue read = new StreamValue();
-    stream.forEachNode(
-        (first, bytes, length) ->
-            assertThat(read.addNode(first, java.util.Arrays.copyOf(bytes, length))).isTrue());
+    stream.forEachNode((first, bytes, length) ->
+        assertThat(read.addNode(first, java.util.Arrays.copyOf(bytes, length))).isTrue());
     read.restore(stream.lastId(), stream.maxDeletedId(), stream.entriesAdded());
     assertThat(text(read, false)).isEqualTo(text(stream, false));
     assertThat(read.firstId()).isEqualTo(stream.firstId());

@@ -130,10 +130,8 @@ public record ClusterConfigValidator(
     DiscoveryMethod search = draft.get(ClusterKeys.DISCOVERY);
     ClusterKeys.ALL.stream()
         .filter(key -> draft.isSet(key) && !key.appliesTo(search))
-        .forEach(
-            key ->
-                problems.warn(
-                    key, "has no effect: cluster.discovery is " + search.configName(), ""));
+        .forEach(key ->
+            problems.warn(key, "has no effect: cluster.discovery is " + search.configName(), ""));
   }
 
   private void missing() {
@@ -176,14 +174,13 @@ public record ClusterConfigValidator(
         .filter(url -> "http".equalsIgnoreCase(url.getScheme()))
         .filter(url -> draft.get(ClusterKeys.DISCOVERY) == DiscoveryMethod.K8S)
         .filter(url -> !draft.get(ClusterKeys.K8S_INSECURE))
-        .ifPresent(
-            url ->
-                problems.error(
-                    ClusterKeys.K8S_SERVER,
-                    "must begin with https://, or the token is sent in clear text; '"
-                        + ClusterKeys.K8S_INSECURE.name()
-                        + " on' allows it",
-                    url.toString()));
+        .ifPresent(url ->
+            problems.error(
+                ClusterKeys.K8S_SERVER,
+                "must begin with https://, or the token is sent in clear text; '"
+                    + ClusterKeys.K8S_INSECURE.name()
+                    + " on' allows it",
+                url.toString()));
   }
 
   private void together(ClusterKey<?> one, ClusterKey<?> other) {

@@ -84,10 +84,9 @@ public final class ClusterDraft {
     DiscoveryMethod search = get(ClusterKeys.DISCOVERY);
     return ClusterKeys.ALL.stream()
         .filter(key -> !isSet(key) && !isInvalid(key) && key.appliesTo(search))
-        .filter(
-            key ->
-                key.directive().required()
-                    || (key.equals(ClusterKeys.BOOTSTRAP) && search.hasUnknownSize()))
+        .filter(key ->
+            key.directive().required()
+                || (key.equals(ClusterKeys.BOOTSTRAP) && search.hasUnknownSize()))
         .toList();
   }
 

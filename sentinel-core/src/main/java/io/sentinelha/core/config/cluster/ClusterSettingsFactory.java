@@ -70,10 +70,9 @@ public final class ClusterSettingsFactory {
         draft.find(ClusterKeys.ETCD_KEY_PASSPHRASE),
         draft
             .find(ClusterKeys.ETCD_USER)
-            .map(
-                user ->
-                    new Discovery.EtcdLogin(
-                        user, draft.find(ClusterKeys.ETCD_PASSWORD).orElse(new Secret("")))));
+            .map(user ->
+                new Discovery.EtcdLogin(
+                    user, draft.find(ClusterKeys.ETCD_PASSWORD).orElse(new Secret("")))));
   }
 
   private static Discovery kubernetes(ClusterDraft draft, Path directory) {

@@ -53,13 +53,12 @@ public final class Variables {
       known.put(nameOf(key), key);
       variables.withSingleUnderscores(key, given);
     }
-    given.forEach(
-        (name, value) -> {
-          if (name.startsWith(START + "CLUSTER__") || name.startsWith(START + "NODE__")) {
-            ClusterKey<?> key = known.get(name);
-            variables.add(name, key == null ? directive(name) : key.name(), value);
-          }
-        });
+    given.forEach((name, value) -> {
+      if (name.startsWith(START + "CLUSTER__") || name.startsWith(START + "NODE__")) {
+        ClusterKey<?> key = known.get(name);
+        variables.add(name, key == null ? directive(name) : key.name(), value);
+      }
+    });
     return variables;
   }
 

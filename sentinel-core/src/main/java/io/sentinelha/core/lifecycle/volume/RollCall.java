@@ -381,14 +381,13 @@ public final class RollCall {
   private boolean isAnyRunning() {
     return known
         .nodes()
-        .anyMatch(
-            node ->
-                node.infoAt() >= 0
-                    && Responsiveness.answers(
-                        node.link(),
-                        /* down= */ false,
-                        known.settings().downAfterMillis(),
-                        group.now()));
+        .anyMatch(node ->
+            node.infoAt() >= 0
+                && Responsiveness.answers(
+                    node.link(),
+                    /* down= */ false,
+                    known.settings().downAfterMillis(),
+                    group.now()));
   }
 
   private boolean areAllWaiting() {

@@ -59,21 +59,19 @@ public final class CertificateFindings {
   /** For this supervisor's certificates, by their directive and file. */
   public static List<Finding> ofOwn(Map<String, List<X509Certificate>> paths, Instant now) {
     List<Finding> found = new ArrayList<>();
-    paths.forEach(
-        (file, path) -> {
-          CertificateValidity.worst(path, now)
-              .map(
-                  worst ->
-                      dated(
-                          worst.stage(now),
-                          Severity.CRITICAL,
-                          "uses " + file + ": " + TextValidator.visible(worst.describe(now)),
-                          remedyFor(path, now, REPLACE_FILES)))
-              .ifPresent(finding -> found.add(finding.about(file)));
-          rootOf(path)
-              .filter(root -> isNearItsEnd(root, now))
-              .ifPresent(root -> found.add(authorityExpiring(file, root)));
-        });
+    paths.forEach((file, path) -> {
+      CertificateValidity.worst(path, now)
+          .map(worst ->
+              dated(
+                  worst.stage(now),
+                  Severity.CRITICAL,
+                  "uses " + file + ": " + TextValidator.visible(worst.describe(now)),
+                  remedyFor(path, now, REPLACE_FILES)))
+          .ifPresent(finding -> found.add(finding.about(file)));
+      rootOf(path)
+          .filter(root -> isNearItsEnd(root, now))
+          .ifPresent(root -> found.add(authorityExpiring(file, root)));
+    });
     return found;
   }
 
@@ -83,12 +81,11 @@ public final class CertificateFindings {
         .skip(1)
         .filter(issuer -> issuer.getSubjectX500Principal().equals(issuer.getIssuerX500Principal()))
         .findFirst()
-        .map(
-            root ->
-                new CertificateValidity(
-                    root.getSubjectX500Principal().toString(),
-                    root.getNotBefore().toInstant(),
-                    root.getNotAfter().toInstant()));
+        .map(root ->
+            new CertificateValidity(
+                root.getSubjectX500Principal().toString(),
+                root.getNotBefore().toInstant(),
+                root.getNotAfter().toInstant()));
   }
 
   /** A short-lived authority is reported only in its last quarter, as a certificate is. */

@@ -101,10 +101,9 @@ record FailoverObstacles(
     boolean areAllRunning =
         !down.isEmpty()
             && down.stream()
-                .allMatch(
-                    peer ->
-                        FaultFindings.isRunningUnreached(peer, facts.now())
-                            || !facts.refusal(peer.address()).isEmpty());
+                .allMatch(peer ->
+                    FaultFindings.isRunningUnreached(peer, facts.now())
+                        || !facts.refusal(peer.address()).isEmpty());
     return areAllRunning
         ? "repair the network or the login between the supervisors, which are all running"
         : "start or repair the missing supervisors, or the network to them";
@@ -247,10 +246,9 @@ record FailoverObstacles(
   private Optional<String> exclusion(NodeView replica) {
     return Rejections.of(facts, replica)
         .map(refusal -> "rejects the supervisors with " + refusal)
-        .or(
-            () ->
-                Optional.of("connected to the master, but unreachable at this address")
-                    .filter(any -> ReplicaFindings.isMisaddressed(master, replica)))
+        .or(() ->
+            Optional.of("connected to the master, but unreachable at this address")
+                .filter(any -> ReplicaFindings.isMisaddressed(master, replica)))
         .or(() -> master.eligibilityOf(replica).obstacle());
   }
 

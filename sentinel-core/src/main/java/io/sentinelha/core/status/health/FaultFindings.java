@@ -66,10 +66,9 @@ final class FaultFindings {
     if (master.node().isDown()) {
       found.add(
           outage(
-                  rejection.or(
-                      () ->
-                          WriteFindings.demotedMaster(facts)
-                              .filter(any -> !WaitingGroup.awaitsRole(master))))
+                  rejection.or(() ->
+                      WriteFindings.demotedMaster(facts)
+                          .filter(any -> !WaitingGroup.awaitsRole(master))))
               .causing(Impact.OUTAGE)
               .from(master.node().downSince()));
       return;
@@ -95,14 +94,12 @@ final class FaultFindings {
         .or(() -> group.promotable().findFirst())
         .filter(next -> !master.isFailingOver() && group.needed(next) < master.replicas().size())
         .flatMap(next -> group.shortfall(next, master.address()::equals))
-        .map(
-            why ->
-                FindingCode.WRITES_WOULD_FAIL
-                    .critical(
-                        "if the master failed now, clients could not write after the failover: "
-                            + why,
-                        "repair those replicas, or wait for their sync; stop no other server until then")
-                    .causing(Impact.FAILOVER));
+        .map(why ->
+            FindingCode.WRITES_WOULD_FAIL
+                .critical(
+                    "if the master failed now, clients could not write after the failover: " + why,
+                    "repair those replicas, or wait for their sync; stop no other server until then")
+                .causing(Impact.FAILOVER));
   }
 
   private String consequence(Finding obstacle) {
@@ -174,9 +171,8 @@ final class FaultFindings {
     boolean isAnyReached =
         master.nodes().anyMatch(node -> !node.isDown() || node.isRunning(now))
             || master.peers().stream()
-                .anyMatch(
-                    peer ->
-                        peer.isDown() ? isRunningUnreached(peer, now) : !peer.saysPrimaryIsDown());
+                .anyMatch(peer ->
+                    peer.isDown() ? isRunningUnreached(peer, now) : !peer.saysPrimaryIsDown());
     return isAnyReached || master.replicas().isEmpty()
         ? ""
         : "if the servers run at new addresses, send the master's to each replica with REPLICAOF,"
@@ -209,10 +205,9 @@ final class FaultFindings {
     return master.outage().stream()
         .filter(moment -> ENDS_OF_OWN_ATTEMPT.contains(moment.what()))
         .reduce((earlier, later) -> later)
-        .filter(
-            moment ->
-                moment.what() == Account.What.ABORTED
-                    && now - master.node().downSince() >= AGREEMENT_MILLIS)
+        .filter(moment ->
+            moment.what() == Account.What.ABORTED
+                && now - master.node().downSince() >= AGREEMENT_MILLIS)
         .map(moment -> FindingCode.OUTAGE.critical(moment.details(), explain("see why with: ")));
   }
 

@@ -59,15 +59,14 @@ public final class HelloFindings {
 
   public static Optional<Finding> ofSecret(HelloAuth auth, SupervisorView view) {
     return auth.publicSecret(view.primaries().keySet())
-        .map(
-            what ->
-                FindingCode.HELLO_SECRET_PUBLIC
-                    .advice(
-                        "accepts hellos that are signed with " + what,
-                        "make a NEW secret with 'openssl rand -hex 32'. With the line's first"
-                            + " argument as OLD, give every supervisor 'sentinel hello-secret OLD"
-                            + " NEW', and restart one at a time; then do so with 'NEW OLD', and then"
-                            + " with only 'NEW'. After init, use its --replace-hello-secret")
-                    .asNote());
+        .map(what ->
+            FindingCode.HELLO_SECRET_PUBLIC
+                .advice(
+                    "accepts hellos that are signed with " + what,
+                    "make a NEW secret with 'openssl rand -hex 32'. With the line's first"
+                        + " argument as OLD, give every supervisor 'sentinel hello-secret OLD"
+                        + " NEW', and restart one at a time; then do so with 'NEW OLD', and then"
+                        + " with only 'NEW'. After init, use its --replace-hello-secret")
+                .asNote());
   }
 }

@@ -96,24 +96,21 @@ record LinkFindings(MasterFacts facts, PrimaryView master, StandbyDetails detail
         .nodes()
         .filter(node -> !node.isDown() && NodeFacts.of(node).upstream().isWritable())
         .findFirst()
-        .map(
-            node ->
-                FindingCode.STANDBY_WRITABLE.note(
-                    node.address()
-                        + " takes writes that the source never gets, so their data may differ",
-                    Remedy.of(
-                            "make the nodes read-only, and then start a full sync if clients have written there: ")
-                        .then(
-                            facts.commands().sentinel("set-server", "replica-read-only", "yes"))));
+        .map(node ->
+            FindingCode.STANDBY_WRITABLE.note(
+                node.address()
+                    + " takes writes that the source never gets, so their data may differ",
+                Remedy.of(
+                        "make the nodes read-only, and then start a full sync if clients have written there: ")
+                    .then(facts.commands().sentinel("set-server", "replica-read-only", "yes"))));
   }
 
   private Optional<Finding> login() {
     return reported(LinkHealth::loginFailure)
-        .map(
-            why ->
-                FindingCode.STANDBY_LOGIN.warning(
-                    "a link's new connections to the source fail: " + why,
-                    "correct that in each proxy and reload it, or add the link's user again if the source has lost it. Otherwise the standby can stop following at the source's next restart or failover"));
+        .map(why ->
+            FindingCode.STANDBY_LOGIN.warning(
+                "a link's new connections to the source fail: " + why,
+                "correct that in each proxy and reload it, or add the link's user again if the source has lost it. Otherwise the standby can stop following at the source's next restart or failover"));
   }
 
   /** While the link waits for this reason, standby-link-down has it. */
@@ -121,10 +118,9 @@ record LinkFindings(MasterFacts facts, PrimaryView master, StandbyDetails detail
     return reported(LinkHealth::fullSyncObstacle)
         .or(() -> reported(LinkHealth::repeatedSyncs))
         .filter(why -> !master.standby().link().map(LinkStatus::reason).equals(Optional.of(why)))
-        .map(
-            why ->
-                FindingCode.STANDBY_FULL_SYNC.warning(
-                    why, "remove that cause; the link then syncs whenever it needs to"));
+        .map(why ->
+            FindingCode.STANDBY_FULL_SYNC.warning(
+                why, "remove that cause; the link then syncs whenever it needs to"));
   }
 
   private Optional<String> reported(Function<LinkHealth, String> problem) {

@@ -60,13 +60,12 @@ final class LosslessFindings {
     }
     return report(primary.node())
         .filter(master -> master.promised().epoch() > 0 && !master.leading())
-        .map(
-            master ->
-                FindingCode.NO_TERM.critical(
-                    "the master confirms no write until a view change has confirmed it",
-                    Remedy.of(
-                            "start or repair the servers and supervisors that are down. To proceed without those servers, which may lose writes")
-                        .withLastResort(commands.sentinel("failover"))));
+        .map(master ->
+            FindingCode.NO_TERM.critical(
+                "the master confirms no write until a view change has confirmed it",
+                Remedy.of(
+                        "start or repair the servers and supervisors that are down. To proceed without those servers, which may lose writes")
+                    .withLastResort(commands.sentinel("failover"))));
   }
 
   /**
@@ -79,15 +78,14 @@ final class LosslessFindings {
     return report(node)
         .flatMap(Report::view)
         .filter(view -> era.isPresent() && view.era() != era.get())
-        .map(
-            any ->
-                FindingCode.LEFT_ALONE.warning(
-                    node.address()
-                        + " is not made a replica: it has the files of an earlier or another"
-                        + " lossless group",
-                    "it may have writes that this group lacks. To let it join without them, stop"
-                        + " it, move its data files and replication.view elsewhere, and start it"
-                        + " again"));
+        .map(any ->
+            FindingCode.LEFT_ALONE.warning(
+                node.address()
+                    + " is not made a replica: it has the files of an earlier or another"
+                    + " lossless group",
+                "it may have writes that this group lacks. To let it join without them, stop"
+                    + " it, move its data files and replication.view elsewhere, and start it"
+                    + " again"));
   }
 
   /** Present if a change of the replica set waits for members, and all writes wait with it. */
@@ -104,17 +102,15 @@ final class LosslessFindings {
     return report(master.node()).filter(Report::leading).flatMap(Report::view).stream()
         .filter(view -> view.sets().size() > 1)
         .flatMap(view -> view.sets().stream())
-        .filter(
-            set ->
-                set.members().stream().filter(m -> running.contains(m.id())).count()
-                    < set.writeQuorum())
+        .filter(set ->
+            set.members().stream().filter(m -> running.contains(m.id())).count()
+                < set.writeQuorum())
         .findFirst()
-        .map(
-            set ->
-                FindingCode.WRITES_REFUSED.critical(
-                    "the master confirms no write: a change of its replica set needs %s of %s servers"
-                        .formatted(set.writeQuorum(), set.members().size()),
-                    "start or repair the replicas that are down"));
+        .map(set ->
+            FindingCode.WRITES_REFUSED.critical(
+                "the master confirms no write: a change of its replica set needs %s of %s servers"
+                    .formatted(set.writeQuorum(), set.members().size()),
+                "start or repair the replicas that are down"));
   }
 
   /** Present if the replicas that are up would be too few for a view change without the master. */
@@ -133,13 +129,12 @@ final class LosslessFindings {
 
     return new ViewChange(Term.NONE, promises, view.get().newestSet(), Set.of())
         .setWithoutQuorum()
-        .map(
-            set ->
-                FindingCode.TOO_FEW_SERVERS.critical(
-                    "without the master, too few of the "
-                        + set.members().size()
-                        + " servers could prove that they have every acknowledged write",
-                    restoreMembers(master, set)));
+        .map(set ->
+            FindingCode.TOO_FEW_SERVERS.critical(
+                "without the master, too few of the "
+                    + set.members().size()
+                    + " servers could prove that they have every acknowledged write",
+                restoreMembers(master, set)));
   }
 
   /** A new server has none of the writes, so it helps only while the master can admit it. */
@@ -197,11 +192,10 @@ final class LosslessFindings {
   private static Optional<Finding> unfencedReplicas(PrimaryView master) {
     return report(master.node())
         .filter(own -> !own.id().isEmpty() && own.view().isEmpty())
-        .map(
-            any ->
-                FindingCode.LOSSLESS_OFF.advice(
-                    "the master has sync-replicas, but can lose acknowledged writes if it hangs and resumes during a failover",
-                    "set write-safety lossless on every supervisor"));
+        .map(any ->
+            FindingCode.LOSSLESS_OFF.advice(
+                "the master has sync-replicas, but can lose acknowledged writes if it hangs and resumes during a failover",
+                "set write-safety lossless on every supervisor"));
   }
 
   private static Optional<Finding> persistence(NodeView node) {

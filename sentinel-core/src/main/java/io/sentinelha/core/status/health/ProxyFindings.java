@@ -48,13 +48,12 @@ public final class ProxyFindings {
   private static Optional<Finding> unreachable(String who, ProxyHealth health) {
     return health
         .unreachable()
-        .map(
-            reason ->
-                FindingCode.PROXY_UNREACHABLE_MASTER
-                    .critical(
-                        who + " cannot reach the master, so its clients get errors: " + reason,
-                        "check the network from its machine, and its tls- directives")
-                    .causing(Impact.WRITES));
+        .map(reason ->
+            FindingCode.PROXY_UNREACHABLE_MASTER
+                .critical(
+                    who + " cannot reach the master, so its clients get errors: " + reason,
+                    "check the network from its machine, and its tls- directives")
+                .causing(Impact.WRITES));
   }
 
   private static Optional<Finding> refused(
@@ -62,21 +61,20 @@ public final class ProxyFindings {
     return health
         .loginRefused()
         .or(health::confirmationRefused)
-        .map(
-            reason -> {
-              String cause = ": its user " + health.user() + " gets " + reason;
-              Remedy remedy = remedy(reason, health.user(), commands);
-              if (health.confirmationRefused().isPresent()) {
-                return FindingCode.PROXY_REFUSED
-                    .critical(who + " can confirm no write" + cause, remedy)
-                    .causing(Impact.WRITES);
-              }
-              String text = "the master refuses " + who + cause;
-              // A proxy needs no login of its own to forward requests.
-              return reason.startsWith("NOAUTH")
-                  ? FindingCode.PROXY_REFUSED.note(text, remedy)
-                  : FindingCode.PROXY_REFUSED.warning(text, remedy);
-            });
+        .map(reason -> {
+          String cause = ": its user " + health.user() + " gets " + reason;
+          Remedy remedy = remedy(reason, health.user(), commands);
+          if (health.confirmationRefused().isPresent()) {
+            return FindingCode.PROXY_REFUSED
+                .critical(who + " can confirm no write" + cause, remedy)
+                .causing(Impact.WRITES);
+          }
+          String text = "the master refuses " + who + cause;
+          // A proxy needs no login of its own to forward requests.
+          return reason.startsWith("NOAUTH")
+              ? FindingCode.PROXY_REFUSED.note(text, remedy)
+              : FindingCode.PROXY_REFUSED.warning(text, remedy);
+        });
   }
 
   /** A reason begins with the server's error code. */
@@ -116,10 +114,9 @@ public final class ProxyFindings {
                 : "start or repair the replicas that are down or slow";
     return health
         .unconfirmed()
-        .map(
-            reason ->
-                FindingCode.PROXY_UNCONFIRMED
-                    .critical(who + " answers writes with UNCONFIRMED: " + reason, remedy)
-                    .causing(Impact.WRITES));
+        .map(reason ->
+            FindingCode.PROXY_UNCONFIRMED
+                .critical(who + " answers writes with UNCONFIRMED: " + reason, remedy)
+                .causing(Impact.WRITES));
   }
 }

@@ -38,19 +38,17 @@ public final class RedisSentinelLosses {
     Confirmations group = facts.confirmations();
     return RedisSentinelSelection.best(facts.master())
         .filter(any -> group.successor().isPresent())
-        .flatMap(
-            chosen ->
-                group
-                    .obstacle(chosen)
-                    .map(
-                        why ->
-                            FindingCode.STALE_REPLICA_WINS
-                                .warning(
-                                    "Redis Sentinel would promote %s, which %s; the other replicas would then lose what it lacks"
-                                        .formatted(chosen.address(), why),
-                                    "give it replica-priority 0 until it has caught up. Sentinel HA prefers"
-                                        + " a replica that has the data")
-                                .about(chosen.address())));
+        .flatMap(chosen ->
+            group
+                .obstacle(chosen)
+                .map(why ->
+                    FindingCode.STALE_REPLICA_WINS
+                        .warning(
+                            "Redis Sentinel would promote %s, which %s; the other replicas would then lose what it lacks"
+                                .formatted(chosen.address(), why),
+                            "give it replica-priority 0 until it has caught up. Sentinel HA prefers"
+                                + " a replica that has the data")
+                        .about(chosen.address())));
   }
 
   private static Optional<Finding> restart(PrimaryView master) {
@@ -62,9 +60,8 @@ public final class RedisSentinelLosses {
             + " the master from restarting automatically. Sentinel HA promotes a "
             + "replica instead";
     return Optional.of(FindingCode.RESTART_LOSES_DATA.advice(text, remedy))
-        .filter(
-            any ->
-                !master.replicas().isEmpty()
-                    && NodeFacts.of(master.node()).persistence().aof().isOff());
+        .filter(any ->
+            !master.replicas().isEmpty()
+                && NodeFacts.of(master.node()).persistence().aof().isOff());
   }
 }

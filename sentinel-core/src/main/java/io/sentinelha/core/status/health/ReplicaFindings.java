@@ -69,13 +69,12 @@ final class ReplicaFindings {
     }
     return found
         .map(f -> HostNameHints.ofReplica(facts, replica, f))
-        .or(
-            () ->
-                facts
-                    .confirmations()
-                    .stall(replica)
-                    .filter(any -> isStable)
-                    .map(why -> stalled(facts, replica, why)))
+        .or(() ->
+            facts
+                .confirmations()
+                .stall(replica)
+                .filter(any -> isStable)
+                .map(why -> stalled(facts, replica, why)))
         .map(f -> f.about(replica.address()));
   }
 

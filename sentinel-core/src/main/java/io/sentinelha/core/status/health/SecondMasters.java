@@ -67,12 +67,11 @@ public final class SecondMasters {
     Optional<History> former = facts.master().node().history();
     return facts.master().replicas().stream()
         .filter(node -> includes(facts.confirmations(), node))
-        .filter(
-            node ->
-                node.history()
-                    .filter(own -> own.forkedAt() > 0)
-                    .filter(own -> former.map(f -> f.id().equals(own.previousId())).orElse(true))
-                    .isPresent())
+        .filter(node ->
+            node.history()
+                .filter(own -> own.forkedAt() > 0)
+                .filter(own -> former.map(f -> f.id().equals(own.previousId())).orElse(true))
+                .isPresent())
         .findFirst();
   }
 
@@ -117,16 +116,13 @@ public final class SecondMasters {
     History own = promoted.history().orElseThrow();
     return master.replicas().stream()
         .filter(node -> !node.isDown() && !node.address().equals(promoted.address()))
-        .filter(
-            node ->
-                node.history()
-                    .filter(
-                        other ->
-                            node.reportedRole() == Role.PRIMARY
-                                ? other.previousId().equals(own.previousId())
-                                : other.id().equals(own.previousId())
-                                    && node.offset() >= own.forkedAt())
-                    .isPresent())
+        .filter(node ->
+            node.history()
+                .filter(other ->
+                    node.reportedRole() == Role.PRIMARY
+                        ? other.previousId().equals(own.previousId())
+                        : other.id().equals(own.previousId()) && node.offset() >= own.forkedAt())
+                .isPresent())
         .filter(node -> !node.follows().equals(Optional.of(promoted.address())))
         .map(node -> node.address().toString())
         .toList();

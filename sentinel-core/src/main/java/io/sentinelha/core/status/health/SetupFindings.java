@@ -82,10 +82,9 @@ final class SetupFindings {
                   .withCommand(
                       master.replicas().stream()
                           .filter(replica -> replica.priority() == 0)
-                          .map(
-                              r ->
-                                  commands.redis(
-                                      r.address(), "CONFIG", "SET", "replica-priority", "1000"))
+                          .map(r ->
+                              commands.redis(
+                                  r.address(), "CONFIG", "SET", "replica-priority", "1000"))
                           .toArray(ShellCommand[]::new))));
     }
     boolean priorityDecides = !master.settings().offsetFirst() && !master.settings().isLossless();

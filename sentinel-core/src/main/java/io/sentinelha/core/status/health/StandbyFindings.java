@@ -52,17 +52,15 @@ record StandbyFindings(MasterFacts facts, PrimaryView master, StandbyView standb
         .master()
         .settings()
         .standbyLink()
-        .map(
-            link ->
-                FindingCode.STANDBY_DETACHED.critical(
-                    text,
-                    correct
-                        .then(". Otherwise attach the head to the link")
-                        .withCommand(
-                            facts
-                                .commands()
-                                .redis(
-                                    head.address(), "REPLICAOF", link.host(), "" + link.port()))))
+        .map(link ->
+            FindingCode.STANDBY_DETACHED.critical(
+                text,
+                correct
+                    .then(". Otherwise attach the head to the link")
+                    .withCommand(
+                        facts
+                            .commands()
+                            .redis(head.address(), "REPLICAOF", link.host(), "" + link.port()))))
         .orElseGet(() -> FindingCode.STANDBY_DETACHED.critical(text, correct));
   }
 
@@ -167,14 +165,13 @@ record StandbyFindings(MasterFacts facts, PrimaryView master, StandbyView standb
     return standby
         .link()
         .filter(link -> link.source().isStopped())
-        .map(
-            link ->
-                FindingCode.STANDBY_UNFINISHED_SWITCHOVER.critical(
-                    "no site takes writes: the source is stopped, and this group is still a standby",
-                    Remedy.of("unless a switchover is running now, finish it: ")
-                        .then(role("switchover"))
-                        .then(
-                            ". Add --source-profile FILE if the source needs a login or TLS. To let the source write again, add --abort")));
+        .map(link ->
+            FindingCode.STANDBY_UNFINISHED_SWITCHOVER.critical(
+                "no site takes writes: the source is stopped, and this group is still a standby",
+                Remedy.of("unless a switchover is running now, finish it: ")
+                    .then(role("switchover"))
+                    .then(
+                        ". Add --source-profile FILE if the source needs a login or TLS. To let the source write again, add --abort")));
   }
 
   private Optional<Finding> lossless() {

@@ -35,13 +35,11 @@ final class StartWaitFindings {
         .map(WaitingNode::answer)
         .filter(wait -> !wait.remedy().isEmpty())
         .findAny()
-        .map(
-            wait ->
-                FindingCode.OUTAGE
-                    .critical(
-                        "master " + master + " has not started: " + wait.cause(), wait.remedy())
-                    .causing(Finding.Impact.OUTAGE)
-                    .from(facts.master().node().downSince()))
+        .map(wait ->
+            FindingCode.OUTAGE
+                .critical("master " + master + " has not started: " + wait.cause(), wait.remedy())
+                .causing(Finding.Impact.OUTAGE)
+                .from(facts.master().node().downSince()))
         .orElse(finding);
   }
 

@@ -39,12 +39,10 @@ public final class StartWaits {
     return entries.entrySet().stream()
         .filter(entry -> entry.getKey().group.equals(group.name()))
         .map(Map.Entry::getValue)
-        .filter(
-            entry ->
-                entry.lastAt - entry.firstAt >= USUAL_MILLIS && now - entry.lastAt <= VALID_MILLIS)
-        .filter(
-            entry ->
-                group.nodes().noneMatch(n -> n.address().equals(entry.node) && n.isRunning(now)))
+        .filter(entry ->
+            entry.lastAt - entry.firstAt >= USUAL_MILLIS && now - entry.lastAt <= VALID_MILLIS)
+        .filter(entry ->
+            group.nodes().noneMatch(n -> n.address().equals(entry.node) && n.isRunning(now)))
         .sorted(Comparator.comparing(entry -> entry.node.toString()))
         .toList();
   }

@@ -14,13 +14,12 @@ final class UndecidedLine {
     return facts
         .master()
         .heldBackBy()
-        .map(
-            line ->
-                FindingCode.LINE_UNDECIDED.critical(
-                    "a supervisor names no master: " + line.reason(),
-                    (line.stage() == LineChange.Stage.UNRESOLVED
-                            ? "create the DNS record of " + line.named().host()
-                            : "start " + line.named() + ", or wait for down-after-milliseconds")
-                        + ". If the line is wrong, correct it and restart the supervisor"));
+        .map(line ->
+            FindingCode.LINE_UNDECIDED.critical(
+                "a supervisor names no master: " + line.reason(),
+                (line.stage() == LineChange.Stage.UNRESOLVED
+                        ? "create the DNS record of " + line.named().host()
+                        : "start " + line.named() + ", or wait for down-after-milliseconds")
+                    + ". If the line is wrong, correct it and restart the supervisor"));
   }
 }

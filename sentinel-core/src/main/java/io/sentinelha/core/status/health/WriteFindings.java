@@ -67,10 +67,9 @@ record WriteFindings(
     }
     Optional<Finding> full =
         outOfMemory()
-            .map(
-                f ->
-                    f.withSeverity(Finding.Severity.WARNING)
-                        .withText("after a promotion, " + f.text()));
+            .map(f ->
+                f.withSeverity(Finding.Severity.WARNING)
+                    .withText("after a promotion, " + f.text()));
     return Stream.of(appendFailed(), full, tooManyClients()).flatMap(Optional::stream).toList();
   }
 
@@ -88,13 +87,12 @@ record WriteFindings(
   /** Even a forced view change needs the votes of a majority. */
   private Optional<Finding> noTerm() {
     return LosslessFindings.fault(master, commands)
-        .map(
-            fault ->
-                facts.view().checkQuorum(master).majority()
-                    ? fault
-                    : Remedy.of(
-                            "start or repair a majority of the supervisors, and the servers that are down")
-                        .replacingThatOf(fault));
+        .map(fault ->
+            facts.view().checkQuorum(master).majority()
+                ? fault
+                : Remedy.of(
+                        "start or repair a majority of the supervisors, and the servers that are down")
+                    .replacingThatOf(fault));
   }
 
   private Optional<Finding> unreachable() {
@@ -122,11 +120,10 @@ record WriteFindings(
   private Optional<Finding> loading() {
     return LoadingProgress.of(node)
         .filter(any -> node.isLoading())
-        .map(
-            progress ->
-                FindingCode.LOADING.critical(
-                    "the master refuses writes: it " + progress,
-                    "wait; a restart would begin the load again"));
+        .map(progress ->
+            FindingCode.LOADING.critical(
+                "the master refuses writes: it " + progress,
+                "wait; a restart would begin the load again"));
   }
 
   private Optional<Finding> demoted() {
@@ -183,16 +180,13 @@ record WriteFindings(
     return info()
         .lossless()
         .awaitedReplicas()
-        .map(
-            replicas ->
-                FindingCode.WRITES_LOST.critical(
-                    "the master confirms no write: it came back without data that "
-                        + replicas
-                        + " had",
-                    Remedy.of(
-                            "start that replica; if it is not listed here, run REPLICAOF NO ONE on it and"
-                                + " monitor it instead. To give up the missing data")
-                        .withLastResort(commands.redis(node.address(), "REPLICAOF", "NO", "ONE"))));
+        .map(replicas ->
+            FindingCode.WRITES_LOST.critical(
+                "the master confirms no write: it came back without data that " + replicas + " had",
+                Remedy.of(
+                        "start that replica; if it is not listed here, run REPLICAOF NO ONE on it and"
+                            + " monitor it instead. To give up the missing data")
+                    .withLastResort(commands.redis(node.address(), "REPLICAOF", "NO", "ONE"))));
   }
 
   private Optional<Finding> appendFailed() {
@@ -277,11 +271,10 @@ record WriteFindings(
     }
     return group
         .shortfall(node, any -> false)
-        .map(
-            why ->
-                FindingCode.WRITES_UNCONFIRMED.critical(
-                    "no write is confirmed: " + why,
-                    "repair those replicas, as their own findings say, and keep the master running"));
+        .map(why ->
+            FindingCode.WRITES_UNCONFIRMED.critical(
+                "no write is confirmed: " + why,
+                "repair those replicas, as their own findings say, and keep the master running"));
   }
 
   /** A master reports good replicas only while min-replicas-to-write is on, so it needs one. */

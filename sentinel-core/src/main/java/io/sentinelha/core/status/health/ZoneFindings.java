@@ -40,17 +40,16 @@ final class ZoneFindings {
     votersByZone.remove("");
     int voters = view.voters(master);
     int needed = Math.max(Ballot.majority(voters), master.settings().quorum());
-    votersByZone.forEach(
-        (zone, count) -> {
-          // A zone with one voter is left to the findings about the quorum and the group's size.
-          if (count > 1 && voters - count < needed) {
-            String text =
-                "zone %s holds %s of %s supervisors: without it, the others lack the %s votes that a failover needs"
-                    .formatted(zone, count, voters, needed);
-            String remedy = "spread the supervisors evenly over at least three zones";
-            found.add(FindingCode.ZONE_MAJORITY.advice(text, remedy).about(zone));
-          }
-        });
+    votersByZone.forEach((zone, count) -> {
+      // A zone with one voter is left to the findings about the quorum and the group's size.
+      if (count > 1 && voters - count < needed) {
+        String text =
+            "zone %s holds %s of %s supervisors: without it, the others lack the %s votes that a failover needs"
+                .formatted(zone, count, voters, needed);
+        String remedy = "spread the supervisors evenly over at least three zones";
+        found.add(FindingCode.ZONE_MAJORITY.advice(text, remedy).about(zone));
+      }
+    });
   }
 
   private static void nodes(PrimaryView master, RemedyCommands commands, List<Finding> found) {

@@ -68,27 +68,25 @@ public record DriftFindings(
               ? List.of()
               : settings.stream().map(SettingDrift.Difference::name).toList();
       settingsText(master, replica, settings)
-          .map(
-              text ->
-                  finding(
-                      FindingCode.SETTING_DRIFT,
-                      text,
-                      replica,
-                      settingsRemedy(master, replica, settings),
-                      acceptable))
+          .map(text ->
+              finding(
+                  FindingCode.SETTING_DRIFT,
+                  text,
+                  replica,
+                  settingsRemedy(master, replica, settings),
+                  acceptable))
           .ifPresent(found::add);
       List<UserDrift.Difference> users = users(master, replica);
       List<String> names =
           users.stream().map(user -> AcceptedDifferences.user(user.user())).toList();
       usersText(master.address(), replica.address(), users)
-          .map(
-              text ->
-                  finding(
-                      FindingCode.ACL_USERS,
-                      text,
-                      replica,
-                      usersRemedy(commands, replica.address()),
-                      names))
+          .map(text ->
+              finding(
+                  FindingCode.ACL_USERS,
+                  text,
+                  replica,
+                  usersRemedy(commands, replica.address()),
+                  names))
           .ifPresent(found::add);
     }
     return found;
@@ -170,10 +168,9 @@ public record DriftFindings(
   private List<SettingDrift.Difference> settings(NodeReplies master, NodeReplies replica) {
     boolean doesNotFit = doesNotFit(master, replica);
     return SettingDrift.between(master.settings(), replica.settings(), isGuarded).stream()
-        .filter(
-            difference ->
-                (doesNotFit && difference.name().matches("maxmemory|databases"))
-                    || !accepted.covers(difference.name(), master.address(), replica.address()))
+        .filter(difference ->
+            (doesNotFit && difference.name().matches("maxmemory|databases"))
+                || !accepted.covers(difference.name(), master.address(), replica.address()))
         .toList();
   }
 
@@ -221,9 +218,8 @@ public record DriftFindings(
       Endpoint master, Endpoint replica, List<UserDrift.Difference> differences) {
     return Optional.of(differences.stream().map(Object::toString).collect(joining(", ")))
         .filter(all -> !all.isEmpty())
-        .map(
-            all ->
-                "ACL users on %s differ from those on the master %s: %s"
-                    .formatted(replica, master, all));
+        .map(all ->
+            "ACL users on %s differ from those on the master %s: %s"
+                .formatted(replica, master, all));
   }
 }

@@ -67,9 +67,8 @@ public final class EarlyFullSync {
                     + " appendonly on, or delay full syncs: ")
             .then(
                 changes.entrySet().stream()
-                    .map(
-                        change ->
-                            commands.sentinel("set-server", change.getKey(), change.getValue()))
+                    .map(change ->
+                        commands.sentinel("set-server", change.getKey(), change.getValue()))
                     .toArray(ShellCommand[]::new));
     return Optional.of(Precheck.Item.ofGroup(FindingCode.EARLY_FULL_SYNC.advice(text, remedy)));
   }

@@ -62,10 +62,9 @@ record PermissionCheck(PrimarySettings settings, RemedyCommands commands) {
     // Without ACL LIST, assume that the pair is granted together.
     return ownUser(node)
         .map(user -> !permission.isGrantedTo(user))
-        .orElseGet(
-            () ->
-                permission == NodePermission.CLIENT_UNPAUSE
-                    && isDenied(node, NodePermission.CLIENT_PAUSE));
+        .orElseGet(() ->
+            permission == NodePermission.CLIENT_UNPAUSE
+                && isDenied(node, NodePermission.CLIENT_PAUSE));
   }
 
   /** Servers before version 6.2 have no FAILOVER, and so none to abort. */

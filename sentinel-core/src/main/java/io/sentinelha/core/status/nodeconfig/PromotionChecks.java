@@ -172,11 +172,10 @@ public final class PromotionChecks {
   private Optional<String> workingUser(Map<String, AclRules> users) {
     return nodes.stream()
         .flatMap(node -> node.masterUser.stream())
-        .filter(
-            name ->
-                Optional.ofNullable(users.get(name))
-                    .filter(rules -> rules.isEnabled() && rules.mayReplicate())
-                    .isPresent())
+        .filter(name ->
+            Optional.ofNullable(users.get(name))
+                .filter(rules -> rules.isEnabled() && rules.mayReplicate())
+                .isPresent())
         .findFirst();
   }
 

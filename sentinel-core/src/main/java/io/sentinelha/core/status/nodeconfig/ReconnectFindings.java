@@ -70,17 +70,15 @@ public record ReconnectFindings(
     String names = setting(node, PEER_NAME).strip();
     return certificate(master)
         .filter(any -> !names.isEmpty())
-        .flatMap(
-            served ->
-                new PeerNames(List.of(names.split(" +")), false).mismatch(served, master.host()))
-        .map(
-            why ->
-                finding(
-                    node,
-                    master,
-                    why,
-                    RemedyCommands.lasting(commands.redis(node, "CONFIG", "SET", PEER_NAME, "NAME"))
-                        .after("choose a NAME that every node's certificate has, ")));
+        .flatMap(served ->
+            new PeerNames(List.of(names.split(" +")), false).mismatch(served, master.host()))
+        .map(why ->
+            finding(
+                node,
+                master,
+                why,
+                RemedyCommands.lasting(commands.redis(node, "CONFIG", "SET", PEER_NAME, "NAME"))
+                    .after("choose a NAME that every node's certificate has, ")));
   }
 
   /** Only the node's master gets to see a separate client certificate. */
@@ -90,14 +88,13 @@ public record ReconnectFindings(
             && setting(master, "tls-auth-clients").matches("yes|optional");
     return certificate(node)
         .filter(own -> isPresented && !allowsClients(own))
-        .map(
-            any ->
-                finding(
-                    node,
-                    master,
-                    "its certificate is not valid for clients",
-                    Remedy.of(
-                        "give it a tls-cert-file with the extended key usage clientAuth too, or a tls-client-cert-file")));
+        .map(any ->
+            finding(
+                node,
+                master,
+                "its certificate is not valid for clients",
+                Remedy.of(
+                    "give it a tls-cert-file with the extended key usage clientAuth too, or a tls-client-cert-file")));
   }
 
   private static boolean allowsClients(X509Certificate certificate) {

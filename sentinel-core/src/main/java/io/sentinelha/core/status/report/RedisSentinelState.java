@@ -118,11 +118,10 @@ public record RedisSentinelState(String id, Map<String, String> info, List<Group
             .map(replica -> node(replica, infos))
             .toList();
     Map<Endpoint, Eligibility> eligibility = new HashMap<>();
-    replicas.forEach(
-        r ->
-            eligibility.put(
-                r.address(),
-                RedisSentinelSelection.eligibility(r, node, settings.downAfterMillis(), NOW)));
+    replicas.forEach(r ->
+        eligibility.put(
+            r.address(),
+            RedisSentinelSelection.eligibility(r, node, settings.downAfterMillis(), NOW)));
     return new PrimaryView(
         fields.getOrDefault("name", ""),
         node.address(),

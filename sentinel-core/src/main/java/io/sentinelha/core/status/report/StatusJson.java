@@ -190,12 +190,11 @@ public record StatusJson(
     for (NodeView node : master.nodes().filter(own -> !own.isDown()).toList()) {
       NodeFacts.of(node).replication().listed().stream()
           .filter(ListedReplica::isStandbyLink)
-          .forEach(
-              link ->
-                  json.addObject()
-                      .put("host", link.host())
-                      .put("node", node.address().toString())
-                      .put("syncing", !link.isOnline()));
+          .forEach(link ->
+              json.addObject()
+                  .put("host", link.host())
+                  .put("node", node.address().toString())
+                  .put("syncing", !link.isOnline()));
     }
   }
 

@@ -80,12 +80,11 @@ public final class DirectiveTables {
             .add(code(directive.name()));
       }
     }
-    byTopic.forEach(
-        (topic, names) -> {
-          cell(page, topic);
-          cell(page, String.join(", ", names));
-          page.append("|\n");
-        });
+    byTopic.forEach((topic, names) -> {
+      cell(page, topic);
+      cell(page, String.join(", ", names));
+      page.append("|\n");
+    });
   }
 
   private static void cell(StringBuilder page, String text) {

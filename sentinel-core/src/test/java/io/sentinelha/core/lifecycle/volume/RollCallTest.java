@@ -242,11 +242,11 @@ final class RollCallTest {
       delimiter = '|',
       textBlock =
           """
-      written=1                          | stopped@0
-      epoch=5,role=master,mode=primary@4 | primary@4
-      epoch=5,role=head,mode=primary@0   | standby@1
-      epoch=5,role=master,mode=standby@4 | stopped@5
-      """)
+          written=1                          | stopped@0
+          epoch=5,role=master,mode=primary@4 | primary@4
+          epoch=5,role=head,mode=primary@0   | standby@1
+          epoch=5,role=master,mode=standby@4 | stopped@5
+          """)
   void aGroupWithALinkTakesWritesOnlyIfItsVolumesShowAPrimary(String fields, String mode) {
     setLink();
     askAll(EMPTY, EMPTY, volume(5, 2, fields));

@@ -26,11 +26,8 @@ public final class ConvergenceChecker {
     for (String group : world.groups()) {
       Optional<String> divergence = divergence(group);
       if (divergence.isPresent()) {
-        return divergence.map(
-            text ->
-                text
-                    + " "
-                    + world.dataOf(group).stream().map(SimulatedDataServer::describe).toList());
+        return divergence.map(text ->
+            text + " " + world.dataOf(group).stream().map(SimulatedDataServer::describe).toList());
       }
     }
     return Optional.empty();

@@ -77,9 +77,8 @@ public final class QuorumAgreementChecker implements SimulationObserver {
   /** A master switch or a restart clears a supervisor's SDOWN state. */
   private void ends(SimulatedSentinel who, String group) {
     long now = world.scheduler.now();
-    downUntil.replaceAll(
-        (f, until) ->
-            f.member == who.index && f.group.equals(group) ? Math.min(until, now) : until);
+    downUntil.replaceAll((f, until) ->
+        f.member == who.index && f.group.equals(group) ? Math.min(until, now) : until);
   }
 
   @Override

@@ -131,16 +131,15 @@ public final class ReplicaPreferenceChecker implements SimulationObserver {
     return leader
         .lastInfoOf(node)
         .filter(info -> info.role().equals(Optional.of(Role.REPLICA)))
-        .map(
-            info ->
-                new Report(
-                    new Data(
-                        kinship(leader, master, info),
-                        info.history().map(History::id),
-                        info.linkDownSeconds() < 0,
-                        info.history().filter(own -> hasDiverged(leader, master, own)).isPresent()),
-                    info.priority().orElseThrow(),
-                    info.replicaOffset().orElseThrow()));
+        .map(info ->
+            new Report(
+                new Data(
+                    kinship(leader, master, info),
+                    info.history().map(History::id),
+                    info.linkDownSeconds() < 0,
+                    info.history().filter(own -> hasDiverged(leader, master, own)).isPresent()),
+                info.priority().orElseThrow(),
+                info.replicaOffset().orElseThrow()));
   }
 
   /**
@@ -150,14 +149,12 @@ public final class ReplicaPreferenceChecker implements SimulationObserver {
   private boolean hasDiverged(SimulatedSupervisor leader, PrimaryView master, History own) {
     return world.servers().stream()
         .flatMap(node -> leader.lastInfoOf(node).stream())
-        .filter(
-            info ->
-                info.primary().equals(Optional.of(master.node().address()))
-                    && info.linkDownSeconds() >= 0)
+        .filter(info ->
+            info.primary().equals(Optional.of(master.node().address()))
+                && info.linkDownSeconds() >= 0)
         .flatMap(info -> info.history().stream())
-        .anyMatch(
-            later ->
-                later.previousId().equals(own.id()) && later.kinshipOf(own) == Kinship.FOREIGN);
+        .anyMatch(later ->
+            later.previousId().equals(own.id()) && later.kinshipOf(own) == Kinship.FOREIGN);
   }
 
   private Optional<Kinship> kinship(SimulatedSupervisor leader, PrimaryView master, NodeInfo info) {

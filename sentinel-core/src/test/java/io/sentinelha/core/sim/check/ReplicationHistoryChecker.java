@@ -100,10 +100,9 @@ public final class ReplicationHistoryChecker implements SimulationObserver {
   private static boolean holdsLostData(NodeInfo node, SimulatedDataServer master) {
     boolean isPromoted = node.role().filter(role -> role != Role.REPLICA).isPresent();
     return node.history()
-        .filter(
-            h ->
-                master.hasForgotten(h.id())
-                    || (isPromoted && h.forkedAt() >= 0 && master.hasForgotten(h.previousId())))
+        .filter(h ->
+            master.hasForgotten(h.id())
+                || (isPromoted && h.forkedAt() >= 0 && master.hasForgotten(h.previousId())))
         .isPresent();
   }
 

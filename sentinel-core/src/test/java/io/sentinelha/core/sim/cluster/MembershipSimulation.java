@@ -187,16 +187,15 @@ final class MembershipSimulation {
           .forEach(node -> deliver(this, node, () -> node.asked(this, asked)));
       roster().plain().stream()
           .flatMap(id -> Optional.ofNullable(plain.get(id)).stream())
-          .forEach(
-              other ->
-                  deliver(
-                      this.toString(),
-                      other.id,
-                      () -> {
-                        if (other.votes(next)) {
-                          deliver(other.id, this.toString(), () -> given(other.id, asked));
-                        }
-                      }));
+          .forEach(other ->
+              deliver(
+                  this.toString(),
+                  other.id,
+                  () -> {
+                    if (other.votes(next)) {
+                      deliver(other.id, this.toString(), () -> given(other.id, asked));
+                    }
+                  }));
     }
 
     private void vote(Epoch in) {

@@ -64,11 +64,8 @@ final class SharingTest {
     }
     world.run(12_000);
     assertThat(n)
-        .allSatisfy(
-            node ->
-                assertThat(node.answers.values())
-                    .hasSizeGreaterThanOrEqualTo(10)
-                    .containsOnly("OK"));
+        .allSatisfy(node ->
+            assertThat(node.answers.values()).hasSizeGreaterThanOrEqualTo(10).containsOnly("OK"));
     assertThat(n.get(0).shared).containsKeys("sup1 0", "sup6 9");
   }
 }

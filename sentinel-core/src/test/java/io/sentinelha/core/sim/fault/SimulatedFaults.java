@@ -112,9 +112,8 @@ public final class SimulatedFaults implements SimulationObserver {
       case PAUSE_PRIMARY -> master().ifPresent(node -> pause(node, fault.duration()));
       default ->
           master()
-              .ifPresent(
-                  node ->
-                      kill(node, fault.kind() == FaultKind.POWER_OFF_PRIMARY, fault.duration()));
+              .ifPresent(node ->
+                  kill(node, fault.kind() == FaultKind.POWER_OFF_PRIMARY, fault.duration()));
     }
   }
 
@@ -200,17 +199,16 @@ public final class SimulatedFaults implements SimulationObserver {
       }
       case ISOLATE_PRIMARY ->
           master()
-              .ifPresent(
-                  node -> {
-                    List<SimulatedHost> with = new ArrayList<>(List.of(node));
-                    if (chance(2)) {
-                      with.add(one(world.members()));
-                    }
-                    if (chance(2)) {
-                      with.add(one(world.clients()));
-                    }
-                    cut(with, rest(with), fault.duration());
-                  });
+              .ifPresent(node -> {
+                List<SimulatedHost> with = new ArrayList<>(List.of(node));
+                if (chance(2)) {
+                  with.add(one(world.members()));
+                }
+                if (chance(2)) {
+                  with.add(one(world.clients()));
+                }
+                cut(with, rest(with), fault.duration());
+              });
       case ISOLATE_SUPERVISOR -> {
         List<SimulatedHost> alone = List.of(one(world.members()));
         cut(alone, rest(alone), fault.duration());
@@ -256,11 +254,10 @@ public final class SimulatedFaults implements SimulationObserver {
       case SLOW_DISK ->
           world.members().stream()
               .filter(m -> chance(2))
-              .forEach(
-                  m -> {
-                    m.slowDisk(300 + random.nextInt(2_500));
-                    later(duration, () -> m.slowDisk(0));
-                  });
+              .forEach(m -> {
+                m.slowDisk(300 + random.nextInt(2_500));
+                later(duration, () -> m.slowDisk(0));
+              });
       default -> {
         failDisk(member, duration);
         later(random.nextInt(3_000), () -> kill(member, duration / 4));
@@ -314,14 +311,13 @@ public final class SimulatedFaults implements SimulationObserver {
     }
     if (triggered.chosen) {
       replica()
-          .ifPresent(
-              node -> {
-                if (chance(2)) {
-                  pause(node, triggered.duration);
-                } else {
-                  kill(node, chance(2), triggered.duration);
-                }
-              });
+          .ifPresent(node -> {
+            if (chance(2)) {
+              pause(node, triggered.duration);
+            } else {
+              kill(node, chance(2), triggered.duration);
+            }
+          });
       return;
     }
     switch (random.nextInt(4)) {

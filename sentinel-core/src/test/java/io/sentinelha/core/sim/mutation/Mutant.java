@@ -174,14 +174,13 @@ final class Mutant {
             io.sentinelha.quorum.Ballot.class,
             org.jspecify.annotations.NullMarked.class)
         .map(c -> c.getProtectionDomain().getCodeSource().getLocation())
-        .map(
-            url -> {
-              try {
-                return Path.of(url.toURI());
-              } catch (URISyntaxException e) {
-                throw new IllegalStateException(e);
-              }
-            })
+        .map(url -> {
+          try {
+            return Path.of(url.toURI());
+          } catch (URISyntaxException e) {
+            throw new IllegalStateException(e);
+          }
+        })
         .collect(Collectors.toList());
   }
 

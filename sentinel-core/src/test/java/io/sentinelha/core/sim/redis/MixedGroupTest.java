@@ -90,14 +90,13 @@ final class MixedGroupTest {
   private List<Long> promotionEpochs(SimulationRun world) {
     List<Long> epochs = new ArrayList<>();
     for (SimulatedSentinel member : world.members()) {
-      member.onNotice(
-          (who, notice) -> {
-            if (notice.event().equals("+promoted-slave")) {
-              epochs.add(who instanceof RedisSentinel r ? r.currentEpoch : epochOf(who));
-            } else if (notice.event().equals("+sdown") && notice.details().startsWith("master ")) {
-              foundDown.add(notice.details());
-            }
-          });
+      member.onNotice((who, notice) -> {
+        if (notice.event().equals("+promoted-slave")) {
+          epochs.add(who instanceof RedisSentinel r ? r.currentEpoch : epochOf(who));
+        } else if (notice.event().equals("+sdown") && notice.details().startsWith("master ")) {
+          foundDown.add(notice.details());
+        }
+      });
     }
     return epochs;
   }
@@ -155,15 +154,14 @@ final class MixedGroupTest {
     List<SimulatedSentinel> dead = new ArrayList<>();
     List<Long> epochs = new ArrayList<>();
     for (SimulatedSentinel member : world.members()) {
-      member.onNotice(
-          (who, notice) -> {
-            if (notice.event().equals("+elected-leader") && dead.isEmpty()) {
-              dead.add(who);
-              world.scheduler.in(0, who::kill);
-            } else if (notice.event().equals("+promoted-slave")) {
-              epochs.add(who instanceof RedisSentinel r ? r.currentEpoch : epochOf(who));
-            }
-          });
+      member.onNotice((who, notice) -> {
+        if (notice.event().equals("+elected-leader") && dead.isEmpty()) {
+          dead.add(who);
+          world.scheduler.in(0, who::kill);
+        } else if (notice.event().equals("+promoted-slave")) {
+          epochs.add(who instanceof RedisSentinel r ? r.currentEpoch : epochOf(who));
+        }
+      });
     }
 
     master.kill();

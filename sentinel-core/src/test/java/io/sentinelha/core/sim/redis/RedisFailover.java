@@ -181,10 +181,9 @@ final class RedisFailover {
   private void pointMore(RedisInstanceState promoted) {
     long underWay =
         master.replicas.values().stream()
-            .filter(
-                r ->
-                    r.reconfiguration == Reconfiguration.SENT
-                        || r.reconfiguration == Reconfiguration.IN_PROGRESS)
+            .filter(r ->
+                r.reconfiguration == Reconfiguration.SENT
+                    || r.reconfiguration == Reconfiguration.IN_PROGRESS)
             .count();
     for (RedisInstanceState replica : master.replicas.values()) {
       if (replica.reconfiguration == Reconfiguration.SENT

@@ -94,12 +94,11 @@ final class RedisInstanceState {
     info.replicaOffset().ifPresent(o -> offset = o);
     info.role()
         .filter(r -> r != role)
-        .ifPresent(
-            r -> {
-              role = r;
-              roleSince = now;
-              followsSince = now;
-            });
+        .ifPresent(r -> {
+          role = r;
+          roleSince = now;
+          followsSince = now;
+        });
     infoAt = now;
   }
 }

@@ -69,11 +69,10 @@ final class RedisPeerHandler {
       master.peers.values().stream()
           .filter(p -> p.address.equals(from))
           .findFirst()
-          .ifPresent(
-              gone -> {
-                self.forget(gone);
-                master.peers.remove(gone.runId);
-              });
+          .ifPresent(gone -> {
+            self.forget(gone);
+            master.peers.remove(gone.runId);
+          });
     }
     RedisInstanceState peer = self.addPeer(master, id, from);
     self.publishEvent(

@@ -26,14 +26,13 @@ final class RedisSavedState {
   static SimulatedSentinel.PersistedElectionState promises(DurableState disk, String masterName) {
     return disk.primaries().stream()
         .filter(p -> p.name().equals(masterName))
-        .map(
-            p ->
-                new SimulatedSentinel.PersistedElectionState(
-                    disk.currentEpoch().value(),
-                    p.leaderEpoch().value(),
-                    p.configEpoch().value(),
-                    p.address(),
-                    p.peers().size() + 1))
+        .map(p ->
+            new SimulatedSentinel.PersistedElectionState(
+                disk.currentEpoch().value(),
+                p.leaderEpoch().value(),
+                p.configEpoch().value(),
+                p.address(),
+                p.peers().size() + 1))
         .findFirst()
         .orElseThrow();
   }

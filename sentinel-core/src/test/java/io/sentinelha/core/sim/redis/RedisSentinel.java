@@ -236,11 +236,10 @@ public final class RedisSentinel extends SimulatedSentinel {
     if (thatLife != incarnation() || !isAlive()) {
       return;
     }
-    receive(
-        () -> {
-          tick();
-          planTick();
-        });
+    receive(() -> {
+      tick();
+      planTick();
+    });
   }
 
   private void tick() {

@@ -72,28 +72,25 @@ public final class LostMasterDrill {
 
   private boolean hasMaster() {
     return world.dataOf(SimulationRun.MASTER).stream()
-        .anyMatch(
-            node ->
-                node.isRunning()
-                    && node.isMaster()
-                    && world.members().stream()
-                        .allMatch(m -> m.addressOf(node.group).equals(Optional.of(node.address))));
+        .anyMatch(node ->
+            node.isRunning()
+                && node.isMaster()
+                && world.members().stream()
+                    .allMatch(m -> m.addressOf(node.group).equals(Optional.of(node.address))));
   }
 
   /** Whether some supervisor excludes every replica, by a rule that Redis Sentinel has too. */
   private boolean hasNoAcceptedReplica() {
     return IntStream.range(0, world.members().size())
         .mapToObj(this::view)
-        .anyMatch(
-            group ->
-                group.replicas().stream()
-                    .allMatch(
-                        r ->
-                            group
-                                .eligibilityOf(r)
-                                .exclusion()
-                                .filter(why -> REDIS_EXCLUSIONS.stream().anyMatch(why::startsWith))
-                                .isPresent()));
+        .anyMatch(group ->
+            group.replicas().stream()
+                .allMatch(r ->
+                    group
+                        .eligibilityOf(r)
+                        .exclusion()
+                        .filter(why -> REDIS_EXCLUSIONS.stream().anyMatch(why::startsWith))
+                        .isPresent()));
   }
 
   /** Sends SENTINEL FAILOVER, and returns whether there is no server that it could promote. */
@@ -108,10 +105,9 @@ public final class LostMasterDrill {
       supervisor(0).ask(id -> new Event.ForceFailover(id, SimulationRun.MASTER), reply -> {});
     }
     return group.replicas().stream()
-        .noneMatch(
-            r ->
-                r.priority() > 0
-                    && world.server(r.address()).filter(SimulatedHost::isRunning).isPresent());
+        .noneMatch(r ->
+            r.priority() > 0
+                && world.server(r.address()).filter(SimulatedHost::isRunning).isPresent());
   }
 
   /** Whether a supervisor will start no election in the next moments. */

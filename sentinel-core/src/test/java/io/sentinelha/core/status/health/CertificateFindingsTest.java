@@ -106,11 +106,8 @@ final class CertificateFindingsTest {
 
     assertThat(String.join(" ", found.stream().map(Finding::code).toList())).isEqualTo(codes);
     assertThat(found)
-        .allMatch(
-            f ->
-                f.code().equals("authority-expiring")
-                    ? f.isNote()
-                    : f.severity() != Severity.ADVICE)
+        .allMatch(f ->
+            f.code().equals("authority-expiring") ? f.isNote() : f.severity() != Severity.ADVICE)
         .allMatch(f -> f.remedy().contains("--replace-authority"));
   }
 

@@ -59,13 +59,12 @@ final class EarlyFullSyncTest {
   void theNoteNamesTheSettingAndChangesOnlyThat(String name, String value, String safe) {
     assertThat(notesIfBothHave(REDIS, name + "=" + value))
         .singleElement()
-        .satisfies(
-            note -> {
-              assertThat(note.blocks()).isFalse();
-              assertThat(note.text())
-                  .endsWith(": " + name + " " + value + " on 10.0.0.1:6379, 10.0.0.2:6379");
-              assertThat(note.remedy()).endsWith(": sentinel set-server p " + name + " " + safe);
-            });
+        .satisfies(note -> {
+          assertThat(note.blocks()).isFalse();
+          assertThat(note.text())
+              .endsWith(": " + name + " " + value + " on 10.0.0.1:6379, 10.0.0.2:6379");
+          assertThat(note.remedy()).endsWith(": sentinel set-server p " + name + " " + safe);
+        });
   }
 
   @ParameterizedTest

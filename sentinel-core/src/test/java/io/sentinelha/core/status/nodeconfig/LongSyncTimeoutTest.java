@@ -33,15 +33,14 @@ final class LongSyncTimeoutTest {
   void theDefaultGetsANoteWhoseRemedyKeepsTheWaitOfReads() {
     assertThat(check("sync-replicas=1 sync-replicas-timeout=10000 sync-reads-timeout=0"))
         .singleElement()
-        .satisfies(
-            note -> {
-              assertThat(note.code()).isEqualTo("long-sync-timeout");
-              assertThat(SwitchoverObjections.ofCheck(note)).isEmpty();
-              assertThat(note.remedy())
-                  .containsSubsequence(
-                      "set-server p sync-reads-timeout 10000",
-                      "set-server p sync-replicas-timeout 2000");
-            });
+        .satisfies(note -> {
+          assertThat(note.code()).isEqualTo("long-sync-timeout");
+          assertThat(SwitchoverObjections.ofCheck(note)).isEmpty();
+          assertThat(note.remedy())
+              .containsSubsequence(
+                  "set-server p sync-reads-timeout 10000",
+                  "set-server p sync-replicas-timeout 2000");
+        });
   }
 
   @Test

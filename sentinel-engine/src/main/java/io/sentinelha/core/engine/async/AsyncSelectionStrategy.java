@@ -94,12 +94,11 @@ final class AsyncSelectionStrategy implements SelectionStrategy {
     return (!selecting.forced()
             && new DemotedMaster(ctx, master).replicatesFromDownNode(master.node()))
         || ReplicaSelection.best(c.replicas(), c)
-            .filter(
-                best ->
-                    ReplicaData.doubt(best, c) != ReplicaData.Doubt.NONE
-                        || (best.isReplica()
-                            && !selecting.forced()
-                            && DataOrder.of(best.data(), c.master().data()).isLess()))
+            .filter(best ->
+                ReplicaData.doubt(best, c) != ReplicaData.Doubt.NONE
+                    || (best.isReplica()
+                        && !selecting.forced()
+                        && DataOrder.of(best.data(), c.master().data()).isLess()))
             .isPresent();
   }
 

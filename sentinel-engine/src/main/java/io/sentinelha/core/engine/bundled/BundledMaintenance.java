@@ -183,11 +183,8 @@ record BundledMaintenance(EngineContext ctx, MonitoredMaster master) {
             || (node.isReplicaOfMaster() && master.node().info().attached().contains(node.address)))
         && leader
             .view()
-            .filter(
-                view ->
-                    view.newestSet()
-                        .members()
-                        .contains(new Member(own.id(), node.address.toString())))
+            .filter(view ->
+                view.newestSet().members().contains(new Member(own.id(), node.address.toString())))
             .isPresent();
   }
 

@@ -207,12 +207,11 @@ final class PromiseRound {
     return servers.stream()
         .filter(this::hasPromised)
         .filter(this::isEligible)
-        .filter(
-            node ->
-                node == master.node()
-                    ? isUsableMaster()
-                    : !onlyMaster
-                        && ReplicaSelection.isEligible(NodeSnapshots.of(master, node), context))
+        .filter(node ->
+            node == master.node()
+                ? isUsableMaster()
+                : !onlyMaster
+                    && ReplicaSelection.isEligible(NodeSnapshots.of(master, node), context))
         .filter(node -> !isPlanned || isWanted(node) || node == master.node())
         .sorted(
             Comparator.<DataNode, Boolean>comparing(node -> !isWanted(node))
@@ -267,9 +266,8 @@ final class PromiseRound {
     boolean avoidsMaster = isSwitch() && fetcher.filter(node -> node != master.node()).isPresent();
     Optional<DataNode> ready =
         candidates.stream()
-            .filter(
-                node ->
-                    change.isUpToDate(promise(node)) && !(avoidsMaster && node == master.node()))
+            .filter(node ->
+                change.isUpToDate(promise(node)) && !(avoidsMaster && node == master.node()))
             .findFirst();
     if (ready.isPresent() && fetcher.filter(this::isAwaitedInZone).isEmpty()) {
       lead(ready.get(), lacking);

@@ -169,10 +169,9 @@ final class ServerViews {
     Map<String, Report> promises = new LinkedHashMap<>();
     servers.stream()
         .filter(hasPromised)
-        .forEach(
-            node ->
-                promises.put(
-                    asMember(master, node, known).address(), promise(master, node, term, known)));
+        .forEach(node ->
+            promises.put(
+                asMember(master, node, known).address(), promise(master, node, term, known)));
     // A master with a rank has confirmed all writes so far: absent servers can be added later.
     boolean withMaster = hasPromised.test(master.node()) && !rank(master.node()).equals(Rank.NONE);
     boolean omitsAbsent = Fencing.of(master) == Fencing.PROMISES && withMaster;
@@ -221,9 +220,8 @@ final class ServerViews {
 
   static boolean hasQuorumAmong(MonitoredMaster master, Predicate<DataNode> counts) {
     Predicate<DataNode> answers =
-        counts.and(
-            node ->
-                isReachable(node) && node.info().report().isPresent() && !node.info().isLoading());
+        counts.and(node ->
+            isReachable(node) && node.info().report().isPresent() && !node.info().isLoading());
     return viewChange(master, Term.NONE, knownServers(master), answers)
         .setWithoutQuorum()
         .isEmpty();

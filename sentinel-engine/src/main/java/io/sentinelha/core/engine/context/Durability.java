@@ -161,12 +161,11 @@ public final class Durability {
 
   private List<Effect> release(Function<DeferredEffects, List<Effect>> effects) {
     List<Effect> released = new ArrayList<>();
-    deferred.removeIf(
-        entry -> {
-          List<Effect> now = effects.apply(entry);
-          released.addAll(now);
-          return !now.isEmpty();
-        });
+    deferred.removeIf(entry -> {
+      List<Effect> now = effects.apply(entry);
+      released.addAll(now);
+      return !now.isEmpty();
+    });
     return released;
   }
 

@@ -147,13 +147,12 @@ public final class HostNameCache {
       return Map.of();
     }
     Map<String, String> used = new LinkedHashMap<>();
-    nodes.forEach(
-        at -> {
-          String address = addresses.get(comparable(at.host()));
-          if (address != null) {
-            used.put(at.host(), address);
-          }
-        });
+    nodes.forEach(at -> {
+      String address = addresses.get(comparable(at.host()));
+      if (address != null) {
+        used.put(at.host(), address);
+      }
+    });
     return used;
   }
 }

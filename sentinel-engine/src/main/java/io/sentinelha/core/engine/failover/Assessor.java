@@ -194,10 +194,9 @@ public record Assessor(EngineContext ctx, MonitoredMaster master) {
     return master.node().isDrained()
         && ReplicaSelection.best(usual.replicas(), usual)
             .filter(best -> !best.info().replicationUp() || master.hasDrained())
-            .filter(
-                best ->
-                    usual.replicas().stream()
-                        .anyMatch(r -> r.info().replicationUp() && r.offset() > best.offset()))
+            .filter(best ->
+                usual.replicas().stream()
+                    .anyMatch(r -> r.info().replicationUp() && r.offset() > best.offset()))
             .isPresent();
   }
 

@@ -30,11 +30,10 @@ public record DemotedMaster(EngineContext ctx, MonitoredMaster master) {
     return canBeForced()
         && master.protocol().mayRestoreMaster()
         && master.replicas().stream()
-            .noneMatch(
-                r ->
-                    r.info().isReplica()
-                        && !master.topology.isUnrelated(r)
-                        && DataOrder.of(own, r.data()).isLess());
+            .noneMatch(r ->
+                r.info().isReplica()
+                    && !master.topology.isUnrelated(r)
+                    && DataOrder.of(own, r.data()).isLess());
   }
 
   /**

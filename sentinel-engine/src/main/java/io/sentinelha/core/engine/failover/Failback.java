@@ -83,10 +83,9 @@ public record Failback(EngineContext ctx, MonitoredMaster master) {
         master.replicas().stream()
             .filter(replica -> place(replica).compareTo(place(master.node())) < 0)
             .filter(replica -> isSteady() && isHealthy(replica))
-            .map(
-                replica ->
-                    continued(before, replica)
-                        .orElse(new Healthy(replica.address, replica.info().runId(), ctx.now)))
+            .map(replica ->
+                continued(before, replica)
+                    .orElse(new Healthy(replica.address, replica.info().runId(), ctx.now)))
             .toList();
     return new FailbackState(healthy, epoch, attempts, before.lastAttemptAt());
   }

@@ -81,11 +81,10 @@ public record IsolatedMaster(EngineContext ctx, MonitoredMaster master) {
   private List<DataNode> healthyReplicas() {
 
     return master.replicas().stream()
-        .filter(
-            r ->
-                !r.isDown()
-                    && isResponsive(r)
-                    && NodeSnapshots.of(master, r).wasLinkedTo(master.node().address))
+        .filter(r ->
+            !r.isDown()
+                && isResponsive(r)
+                && NodeSnapshots.of(master, r).wasLinkedTo(master.node().address))
         .filter(r -> r.data().hasIdOf(master.node().data()))
         .toList();
   }

@@ -89,11 +89,10 @@ record LineVerdict(EngineContext ctx, MonitoredMaster master, DataNode named) {
   private boolean savedHasReplica() {
     return !saved().info().isReplica()
         && master.replicas().stream()
-            .anyMatch(
-                node ->
-                    hasAnswered(node)
-                        ? replicates(node, saved()) && node.info().isLinked()
-                        : saved().info().attached().contains(node.address));
+            .anyMatch(node ->
+                hasAnswered(node)
+                    ? replicates(node, saved()) && node.info().isLinked()
+                    : saved().info().attached().contains(node.address));
   }
 
   private boolean replicates(DataNode node, DataNode source) {

@@ -22,12 +22,8 @@ public record PreparedTarget(EngineContext ctx, MonitoredMaster master) {
     return master
         .proxies
         .target
-        .filter(
-            to ->
-                master
-                    .activeFailover()
-                    .filter(own -> own.epoch().value() == to.epoch())
-                    .isPresent())
+        .filter(to ->
+            master.activeFailover().filter(own -> own.epoch().value() == to.epoch()).isPresent())
         .flatMap(to -> master.replica(to.address()));
   }
 

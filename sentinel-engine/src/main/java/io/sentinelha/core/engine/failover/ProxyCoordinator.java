@@ -58,12 +58,11 @@ public record ProxyCoordinator(EngineContext ctx, MonitoredMaster master) {
       announce(EventName.PROXY, status);
     }
     master.proxies.hold =
-        master.proxies.hold.map(
-            hold ->
-                hold.id() == status.holdId() && !hold.drained().contains(status.id())
-                    ? hold.withDrained(
-                        Stream.concat(hold.drained().stream(), Stream.of(status.id())).toList())
-                    : hold);
+        master.proxies.hold.map(hold ->
+            hold.id() == status.holdId() && !hold.drained().contains(status.id())
+                ? hold.withDrained(
+                    Stream.concat(hold.drained().stream(), Stream.of(status.id())).toList())
+                : hold);
     if (isNew || master.proxies.hold.isPresent() || master.proxies.target.isPresent()) {
       master.scheduleEvaluation();
     } else {
@@ -89,10 +88,9 @@ public record ProxyCoordinator(EngineContext ctx, MonitoredMaster master) {
       // Forgets the proxies that have left, or have never registered.
       counting
           .entrySet()
-          .removeIf(
-              other ->
-                  !master.proxies.registered.containsKey(other.getKey())
-                      && ctx.now - other.getValue().at() > EXPIRY_MILLIS);
+          .removeIf(other ->
+              !master.proxies.registered.containsKey(other.getKey())
+                  && ctx.now - other.getValue().at() > EXPIRY_MILLIS);
     }
     if (last != null || counting.size() < MAX_PROXIES) {
       counting.put(e.id(), new Counting(e.whyNot(), ctx.now));
@@ -184,10 +182,9 @@ public record ProxyCoordinator(EngineContext ctx, MonitoredMaster master) {
   private List<Registration> awaited() {
     long epoch = master.configEpoch.value();
     return master.proxies.hold.stream()
-        .flatMap(
-            hold ->
-                master.proxies.registered.values().stream()
-                    .filter(p -> awaits(hold, p.status(), epoch)))
+        .flatMap(hold ->
+            master.proxies.registered.values().stream()
+                .filter(p -> awaits(hold, p.status(), epoch)))
         .toList();
   }
 

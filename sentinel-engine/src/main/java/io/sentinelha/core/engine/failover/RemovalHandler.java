@@ -61,10 +61,9 @@ public record RemovalHandler(EngineContext ctx, MonitoredMaster master) {
     Optional<Endpoint> place = Endpoint.parse(command.subject()).map(ctx.names::placeOf);
     Optional<PeerState> found =
         master.peerStates().stream()
-            .filter(
-                p ->
-                    p.peer.runId.equals(command.subject())
-                        || place.equals(Optional.of(ctx.names.placeOf(p.peer.address))))
+            .filter(p ->
+                p.peer.runId.equals(command.subject())
+                    || place.equals(Optional.of(ctx.names.placeOf(p.peer.address))))
             .findFirst();
     if (found.isEmpty()) {
       return unknown("other supervisor", command);

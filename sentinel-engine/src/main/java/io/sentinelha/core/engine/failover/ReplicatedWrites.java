@@ -46,10 +46,9 @@ public record ReplicatedWrites(EngineContext ctx, MonitoredMaster master) {
   /** Whether another replica already had its last write, which may then be of any age. */
   private boolean isCatchingUp(DataNode replica) {
     return connectedReplicas().stream()
-        .anyMatch(
-            other ->
-                other.info().offset() > replica.info().offset()
-                    && other.writes().movedBy() < replica.writes().writtenBy());
+        .anyMatch(other ->
+            other.info().offset() > replica.info().offset()
+                && other.writes().movedBy() < replica.writes().writtenBy());
   }
 
   /** A master that answers with an error gives it to its clients too. */

@@ -47,13 +47,11 @@ record WaitReasons(EngineContext ctx, MonitoredMaster master) {
     }
     return ReplicaSelection.best(eligible, c)
         .filter(best -> !hasLostData && mayDeliverTo(best) && isDoubtful(best, eligible, c))
-        .map(
-            best ->
-                new WaitReason(
-                    RestraintKind.AWAITS_MASTER,
-                    " (%s: %s)"
-                        .formatted(
-                            ctx.announced(best.address()), ReplicaData.doubt(best, c).text)));
+        .map(best ->
+            new WaitReason(
+                RestraintKind.AWAITS_MASTER,
+                " (%s: %s)"
+                    .formatted(ctx.announced(best.address()), ReplicaData.doubt(best, c).text)));
   }
 
   /**
@@ -73,10 +71,9 @@ record WaitReasons(EngineContext ctx, MonitoredMaster master) {
   private static boolean isDoubtful(
       NodeSnapshot best, List<NodeSnapshot> eligible, SelectionContext c) {
     return eligible.stream()
-        .filter(
-            r ->
-                r.equals(best)
-                    || (r.isReplica() && ReplicaData.progress(r, c) >= c.groupData().offset()))
+        .filter(r ->
+            r.equals(best)
+                || (r.isReplica() && ReplicaData.progress(r, c) >= c.groupData().offset()))
         .filter(r -> ReplicaData.lineage(r, c) == ReplicaData.lineage(best, c))
         .noneMatch(r -> hasMastersData(r, c));
   }
@@ -102,10 +99,9 @@ record WaitReasons(EngineContext ctx, MonitoredMaster master) {
         && !link.isRefused()
         && ctx.now < link.view().lastReply() + LinkView.LATELY_MILLIS
         && master.replicas().stream()
-            .anyMatch(
-                r ->
-                    (!r.isDown() || r.link.isAuthRejected())
-                        && r.isReplicaOfMaster()
-                        && r.info().replicationUp());
+            .anyMatch(r ->
+                (!r.isDown() || r.link.isAuthRejected())
+                    && r.isReplicaOfMaster()
+                    && r.info().replicationUp());
   }
 }

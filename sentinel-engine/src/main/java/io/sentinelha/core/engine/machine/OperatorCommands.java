@@ -147,11 +147,10 @@ record OperatorCommands(EngineContext ctx, MasterRegistry registry) {
 
   private void remove(Event.Remove command) {
     Optional<MonitoredMaster> master = find(command.requestId(), command.name());
-    master.ifPresent(
-        p -> {
-          remove(p);
-          ctx.answerWhenSaved(command.requestId());
-        });
+    master.ifPresent(p -> {
+      remove(p);
+      ctx.answerWhenSaved(command.requestId());
+    });
   }
 
   private void remove(MonitoredMaster master) {
@@ -204,13 +203,12 @@ record OperatorCommands(EngineContext ctx, MasterRegistry registry) {
   private void refresh(Event.Refresh request) {
     registry
         .master(request.name())
-        .ifPresent(
-            master -> {
-              master.nodes().stream()
-                  .filter(node -> !node.hasInfoSince(request.oldestMillis()))
-                  .forEach(DataNode::scheduleInfo);
-              master.scheduleEvaluation();
-            });
+        .ifPresent(master -> {
+          master.nodes().stream()
+              .filter(node -> !node.hasInfoSince(request.oldestMillis()))
+              .forEach(DataNode::scheduleInfo);
+          master.scheduleEvaluation();
+        });
   }
 
   private void reset(Event.Reset command) {

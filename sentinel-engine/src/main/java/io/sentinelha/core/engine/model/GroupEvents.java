@@ -96,17 +96,16 @@ public final class GroupEvents {
     return group
         .settings
         .reconfigScript()
-        .map(
-            path ->
-                ctx.script(
-                    path,
-                    group.name,
-                    role,
-                    "start",
-                    from.host(),
-                    Integer.toString(from.port()),
-                    to.host(),
-                    Integer.toString(to.port())));
+        .map(path ->
+            ctx.script(
+                path,
+                group.name,
+                role,
+                "start",
+                from.host(),
+                Integer.toString(from.port()),
+                to.host(),
+                Integer.toString(to.port())));
   }
 
   private Notice of(Level level, EventName event, String details) {

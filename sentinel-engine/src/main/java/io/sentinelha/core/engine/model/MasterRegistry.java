@@ -171,11 +171,10 @@ public final class MasterRegistry {
   /** The addresses of all nodes and peers. */
   public Stream<Endpoint> addresses() {
     return masters.values().stream()
-        .flatMap(
-            master ->
-                Stream.concat(
-                    master.nodes().stream().map(node -> node.address),
-                    master.peerStates().stream().map(peerState -> peerState.peer.address)));
+        .flatMap(master ->
+            Stream.concat(
+                master.nodes().stream().map(node -> node.address),
+                master.peerStates().stream().map(peerState -> peerState.peer.address)));
   }
 
   public int countDown() {

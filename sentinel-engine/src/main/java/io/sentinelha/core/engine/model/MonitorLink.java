@@ -113,17 +113,16 @@ public final class MonitorLink {
       command.retryBy(refusedSince + target.refusedDownAfterMillis); // That attempt decides.
     }
     open(command, target);
-    pubsub.ifPresent(
-        channel -> {
-          long silence = HELLOS_MISSED * target.helloMillis;
-          if (channel.isStale(ctx, minimumAge(), silence)) {
-            close(channel);
-          }
-          // If the command connection fails, this one would fail too.
-          if (command.isOpen()) {
-            open(channel, target);
-          }
-        });
+    pubsub.ifPresent(channel -> {
+      long silence = HELLOS_MISSED * target.helloMillis;
+      if (channel.isStale(ctx, minimumAge(), silence)) {
+        close(channel);
+      }
+      // If the command connection fails, this one would fail too.
+      if (command.isOpen()) {
+        open(channel, target);
+      }
+    });
   }
 
   private void open(ConnectionState channel, Target target) {

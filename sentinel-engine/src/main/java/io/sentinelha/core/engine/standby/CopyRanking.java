@@ -66,18 +66,17 @@ public record CopyRanking(EngineContext ctx, MonitoredMaster master) {
     return master
         .mode
         .lastFed
-        .map(
-            fed ->
-                switch (DataOrder.of(node.data(), fed.data())) {
-                  case SAME, AHEAD -> node.data().history().isPresent() ? Proof.OFFSET : Proof.NONE;
-                  case UNKNOWN ->
-                      fed.node().equals(node.address)
-                              && (node.data().keys().equals(fed.data().keys())
-                                  || keys(node) > keys(rival))
-                          ? Proof.EARLIER_PROCESS
-                          : Proof.NONE;
-                  case BEHIND, DIVERGED, EMPTY -> Proof.NONE;
-                })
+        .map(fed ->
+            switch (DataOrder.of(node.data(), fed.data())) {
+              case SAME, AHEAD -> node.data().history().isPresent() ? Proof.OFFSET : Proof.NONE;
+              case UNKNOWN ->
+                  fed.node().equals(node.address)
+                          && (node.data().keys().equals(fed.data().keys())
+                              || keys(node) > keys(rival))
+                      ? Proof.EARLIER_PROCESS
+                      : Proof.NONE;
+              case BEHIND, DIVERGED, EMPTY -> Proof.NONE;
+            })
         .orElse(Proof.NONE);
   }
 
@@ -92,12 +91,8 @@ public record CopyRanking(EngineContext ctx, MonitoredMaster master) {
         mode.received
             .at(ctx.now)
             .latest()
-            .flatMap(
-                last ->
-                    chosen
-                        .data()
-                        .history()
-                        .filter(own -> own.heldOf(last.history()) >= last.offset()))
+            .flatMap(last ->
+                chosen.data().history().filter(own -> own.heldOf(last.history()) >= last.offset()))
             .isPresent();
     return new PromotedData(keys(chosen), mode.mostKeys, mode.hasSeenStream && hasAll);
   }
@@ -121,14 +116,11 @@ public record CopyRanking(EngineContext ctx, MonitoredMaster master) {
         .mode
         .lastFed
         .filter(any -> !hasAll)
-        .ifPresent(
-            fed ->
-                warnings.add(
-                    "%s may lack some of what the standby has received: %s had %s keys"
-                        .formatted(
-                            describe(chosen),
-                            ctx.announced(fed.node()),
-                            fed.data().keys().orElse(0))));
+        .ifPresent(fed ->
+            warnings.add(
+                "%s may lack some of what the standby has received: %s had %s keys"
+                    .formatted(
+                        describe(chosen), ctx.announced(fed.node()), fed.data().keys().orElse(0))));
     for (DataNode other : separateCopies().stream().filter(node -> node != chosen).toList()) {
       DataOrder order = order(chosen, other);
       boolean isUnranked = order == DataOrder.UNKNOWN && other.data().hasKeys();

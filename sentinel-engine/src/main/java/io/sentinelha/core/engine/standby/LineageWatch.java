@@ -42,9 +42,8 @@ public record LineageWatch(EngineContext ctx, MonitoredMaster master) {
     return former.info().isReplica()
         && successor.info().promotedAt() != EngineTime.NEVER
         && former.offsets().completeUntil(own.previousId(), own.forkedAt() - 1).stream()
-            .anyMatch(
-                at ->
-                    ctx.now - at <= ReceivedLog.FAILOVER_LOSS_MILLIS
-                        && successor.health.lastDownAt < at);
+            .anyMatch(at ->
+                ctx.now - at <= ReceivedLog.FAILOVER_LOSS_MILLIS
+                    && successor.health.lastDownAt < at);
   }
 }

@@ -71,13 +71,12 @@ record ModeAgreement(EngineContext ctx, MonitoredMaster master) {
    * @param countsRefusals whether voters that keep no record count. They cannot save a change
    */
   private boolean hasMajority(long epoch, Predicate<RoleAnswer> test, boolean countsRefusals) {
-    return master.hasMajority(
-        peer ->
-            isVoter(peer, epoch)
-                && peer.mode
-                    .answer()
-                    .map(answer -> answer.votedIn() == epoch && test.test(answer))
-                    .orElse(countsRefusals && peer.mode.isRefused()));
+    return master.hasMajority(peer ->
+        isVoter(peer, epoch)
+            && peer.mode
+                .answer()
+                .map(answer -> answer.votedIn() == epoch && test.test(answer))
+                .orElse(countsRefusals && peer.mode.isRefused()));
   }
 
   private boolean isVoter(PeerState peer, long epoch) {

@@ -85,9 +85,8 @@ record CopyStep(EngineContext ctx, MonitoredMaster master) {
         .filter(
             n -> n.link.isOpen() && n.info().isReplica() && n.info().replicatesFrom(source.address))
         .filter(n -> !(n.info().isLinked() && n.data().hasIdOf(source.data())))
-        .anyMatch(
-            n ->
-                source.info().attached().contains(n.address)
-                    || ctx.now < n.role.followsSince + Timings.UNATTENDED_SWITCH);
+        .anyMatch(n ->
+            source.info().attached().contains(n.address)
+                || ctx.now < n.role.followsSince + Timings.UNATTENDED_SWITCH);
   }
 }

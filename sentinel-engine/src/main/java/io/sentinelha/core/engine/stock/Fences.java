@@ -26,16 +26,12 @@ record Fences(EngineContext ctx, MonitoredMaster master) {
   /** The servers that could be fenced now, the master first. */
   List<DataNode> answering() {
     return master.nodes().stream()
-        .filter(
-            n ->
-                n.link.isOpen()
-                    && n.info().receivedAt() != EngineTime.NEVER
-                    && !n.info().isLoading())
-        .filter(
-            n ->
-                n == master.node()
-                    ? master.answers() && !new DemotedMaster(ctx, master).replicatesFromOutside()
-                    : !n.isDown() && !master.topology.isUnrelated(n))
+        .filter(n ->
+            n.link.isOpen() && n.info().receivedAt() != EngineTime.NEVER && !n.info().isLoading())
+        .filter(n ->
+            n == master.node()
+                ? master.answers() && !new DemotedMaster(ctx, master).replicatesFromOutside()
+                : !n.isDown() && !master.topology.isUnrelated(n))
         .toList();
   }
 
@@ -46,11 +42,10 @@ record Fences(EngineContext ctx, MonitoredMaster master) {
   /** The servers whose INFO is final. */
   List<DataNode> confirmed() {
     return answering().stream()
-        .filter(
-            n ->
-                needsFence(n)
-                    ? n.fence.step() == ServerFence.Step.CONFIRMED
-                    : n.info().receivedAt() >= master.failover().since())
+        .filter(n ->
+            needsFence(n)
+                ? n.fence.step() == ServerFence.Step.CONFIRMED
+                : n.info().receivedAt() >= master.failover().since())
         .toList();
   }
 

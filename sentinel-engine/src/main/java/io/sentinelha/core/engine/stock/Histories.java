@@ -27,10 +27,9 @@ record Histories(MonitoredMaster master) {
   static Optional<ReplicationPosition> position(DataNode node) {
     return node.data()
         .history()
-        .map(
-            h ->
-                ReplicationPosition.fromInfo(
-                    h.id(), Math.max(0, h.offset()), h.previousId(), h.forkedAt()));
+        .map(h ->
+            ReplicationPosition.fromInfo(
+                h.id(), Math.max(0, h.offset()), h.previousId(), h.forkedAt()));
   }
 
   /** Of the present configuration. */
@@ -57,11 +56,9 @@ record Histories(MonitoredMaster master) {
         savablePosition(node)
             .filter(
                 at -> succession().filter(first -> first.start().id().equals(at.id())).isEmpty())
-            .ifPresent(
-                at ->
-                    master.remember(
-                        memory()
-                            .withSuccession(Optional.of(new Succession(0, at, List.of(), false)))));
+            .ifPresent(at ->
+                master.remember(
+                    memory().withSuccession(Optional.of(new Succession(0, at, List.of(), false)))));
       }
     }
     master.stock.closing.ifPresent(closing -> close(closing, node));
@@ -72,10 +69,9 @@ record Histories(MonitoredMaster master) {
     Map<Endpoint, StockState.Stop> stops = master.stock.stops;
     Optional<ReplicationPosition> now =
         position(ofMaster)
-            .filter(
-                any ->
-                    ofMaster.infoNotBefore() > master.stock.configuredAt
-                        && new Witnesses(master).isWitness(ofMaster));
+            .filter(any ->
+                ofMaster.infoNotBefore() > master.stock.configuredAt
+                    && new Witnesses(master).isWitness(ofMaster));
     List<Endpoint> ended =
         master.nodes().stream()
             .filter(n -> n.link.isRefusedSince(ofMaster.infoNotBefore()))
@@ -86,10 +82,8 @@ record Histories(MonitoredMaster master) {
       stops.keySet().retainAll(ended);
       stops
           .values()
-          .removeIf(
-              stop ->
-                  !stop.epoch().equals(master.configEpoch)
-                      || !stop.at().id().equals(now.get().id()));
+          .removeIf(stop ->
+              !stop.epoch().equals(master.configEpoch) || !stop.at().id().equals(now.get().id()));
       ended.forEach(
           at -> stops.putIfAbsent(at, new StockState.Stop(master.configEpoch, now.get())));
     }
@@ -98,10 +92,9 @@ record Histories(MonitoredMaster master) {
   /** See {@link Server#stoppedAt}. */
   Optional<ReplicationPosition> stoppedAt(DataNode node) {
     return Optional.ofNullable(master.stock.stops.get(node.address))
-        .filter(
-            stop ->
-                stop.epoch().equals(master.configEpoch)
-                    && node.info().linkedUntil() == EngineTime.NEVER)
+        .filter(stop ->
+            stop.epoch().equals(master.configEpoch)
+                && node.info().linkedUntil() == EngineTime.NEVER)
         .map(StockState.Stop::at);
   }
 
@@ -109,10 +102,9 @@ record Histories(MonitoredMaster master) {
     master.remember(memory().with(memory().forks().joinedWith(peer.forks())));
     saveWitnesses(peer.witnesses());
     peer.succession()
-        .filter(
-            last ->
-                last.epoch() == master.configEpoch.value()
-                    || (last.isCommitted() && last.epoch() < master.configEpoch.value()))
+        .filter(last ->
+            last.epoch() == master.configEpoch.value()
+                || (last.isCommitted() && last.epoch() < master.configEpoch.value()))
         .ifPresent(this::save);
   }
 
@@ -123,28 +115,25 @@ record Histories(MonitoredMaster master) {
     master.nodes().forEach(this::noteHistory);
     memory()
         .succession()
-        .ifPresent(
-            last -> {
-              seen.add(last.start().id());
-              seen.addAll(last.closed());
-            });
+        .ifPresent(last -> {
+          seen.add(last.start().id());
+          seen.addAll(last.closed());
+        });
     memory().forks().entries().forEach(entry -> seen.add(entry.fork().child()));
   }
 
   /** The leader announces this master, whose position it has read since. */
   void announced(DataNode chosen) {
-    master.stock.closing.ifPresent(
-        closing ->
-            savablePosition(chosen)
-                .filter(any -> new Witnesses(master).isWitness(chosen))
-                .ifPresent(at -> save(closing, at)));
+    master.stock.closing.ifPresent(closing ->
+        savablePosition(chosen)
+            .filter(any -> new Witnesses(master).isWitness(chosen))
+            .ifPresent(at -> save(closing, at)));
   }
 
   /** The server has had no master since before the commit, so its history is an earlier one. */
   void noteHistory(DataNode node) {
-    master.stock.closing.ifPresent(
-        closing ->
-            savablePosition(node).map(ReplicationPosition::id).ifPresent(closing.seen()::add));
+    master.stock.closing.ifPresent(closing ->
+        savablePosition(node).map(ReplicationPosition::id).ifPresent(closing.seen()::add));
   }
 
   void committed(long now) {

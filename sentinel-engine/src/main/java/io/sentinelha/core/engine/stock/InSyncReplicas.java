@@ -107,10 +107,9 @@ record InSyncReplicas(EngineContext ctx, MonitoredMaster master) {
         .stock
         .refusal
         .filter(refusal -> ctx.now < refusal.at() + REFUSAL_MILLIS)
-        .map(
-            refusal ->
-                "the master does not let the supervisors list and close connections: "
-                    + refusal.error())
+        .map(refusal ->
+            "the master does not let the supervisors list and close connections: "
+                + refusal.error())
         .or(master.proxies::whyNotAllCountMembers);
   }
 

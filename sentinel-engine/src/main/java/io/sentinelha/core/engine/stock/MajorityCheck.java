@@ -45,18 +45,15 @@ record MajorityCheck(
 
   private boolean isPassedAfter(long tick) {
     return isLeader()
-        && master.hasMajority(
-            peer ->
-                peer.peer.isSentinelHa
-                    ? peer.lastVote()
-                        .filter(vote -> Commit.counts(hasSaved(peer), isForThis(vote)))
-                        .filter(
-                            vote ->
-                                Commit.mayAssignRole(
-                                    tick,
-                                    needsConfiguration ? master.stock.announcedAt : vote.askedAt()))
-                        .isPresent()
-                    : !peer.isDown() && peer.peer.link.isOpen());
+        && master.hasMajority(peer ->
+            peer.peer.isSentinelHa
+                ? peer.lastVote()
+                    .filter(vote -> Commit.counts(hasSaved(peer), isForThis(vote)))
+                    .filter(vote ->
+                        Commit.mayAssignRole(
+                            tick, needsConfiguration ? master.stock.announcedAt : vote.askedAt()))
+                    .isPresent()
+                : !peer.isDown() && peer.peer.link.isOpen());
   }
 
   /** Whether too many supervisors are down, or have voted again. */

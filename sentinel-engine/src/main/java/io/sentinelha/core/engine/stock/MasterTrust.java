@@ -32,11 +32,10 @@ record MasterTrust(EngineContext ctx, MonitoredMaster master) {
         .votes
         .candidate()
         .ifPresent(id -> supported.add(new StockMemory.Leader(master.votes.epoch().value(), id)));
-    supported.removeIf(
-        leader ->
-            leader.epoch()
-                < Math.max(
-                    master.configEpoch.value(), master.votes.epoch().value() - REMEMBERED_EPOCHS));
+    supported.removeIf(leader ->
+        leader.epoch()
+            < Math.max(
+                master.configEpoch.value(), master.votes.epoch().value() - REMEMBERED_EPOCHS));
     if (!master.stock.memory.vouches() && Fencing.hasStockServers(master)) {
       vouch(proposal().isPresent() || isEvident());
     }
@@ -55,11 +54,8 @@ record MasterTrust(EngineContext ctx, MonitoredMaster master) {
         .stock
         .proposal
         .filter(new PeerReports(master)::namesMaster)
-        .filter(
-            summary ->
-                leaderOf(summary)
-                    .filter(by -> by.epoch() == master.configEpoch.value())
-                    .isPresent())
+        .filter(summary ->
+            leaderOf(summary).filter(by -> by.epoch() == master.configEpoch.value()).isPresent())
         .map(GroupSummary::memory);
   }
 

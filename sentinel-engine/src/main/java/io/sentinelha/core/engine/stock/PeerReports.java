@@ -58,13 +58,10 @@ record PeerReports(MonitoredMaster master) {
 
   /** Whether no voter has a later configuration. Release 1.4.0 tells that only by its hellos. */
   boolean hasLatestConfiguration() {
-    return master.hasMajority(
-        peer ->
-            counts(peer)
-                && sender(peer)
-                        .map(GroupSummary.Sender::configEpoch)
-                        .orElse(peer.configEpoch.value())
-                    <= master.configEpoch.value());
+    return master.hasMajority(peer ->
+        counts(peer)
+            && sender(peer).map(GroupSummary.Sender::configEpoch).orElse(peer.configEpoch.value())
+                <= master.configEpoch.value());
   }
 
   /** Of this supervisor and its peers, where they have one. */
@@ -82,12 +79,11 @@ record PeerReports(MonitoredMaster master) {
     return Stream.concat(
         Stream.of(master.stock.memory.replicaSet()),
         counted()
-            .map(
-                peer ->
-                    peer.summary
-                        .last()
-                        .filter(this::namesMaster)
-                        .flatMap(s -> s.memory().replicaSet())));
+            .map(peer ->
+                peer.summary
+                    .last()
+                    .filter(this::namesMaster)
+                    .flatMap(s -> s.memory().replicaSet())));
   }
 
   /** The proxies take the largest k of a majority, so the smallest k of another is safe. */
@@ -124,11 +120,10 @@ record PeerReports(MonitoredMaster master) {
     return isRedisSentinel(peer)
         || peer.summary
             .answer()
-            .filter(
-                answer ->
-                    wonIn()
-                        .map(epoch -> answer.wonIn().equals(epoch) && master.hasVoteOf(peer, epoch))
-                        .orElse(true))
+            .filter(answer ->
+                wonIn()
+                    .map(epoch -> answer.wonIn().equals(epoch) && master.hasVoteOf(peer, epoch))
+                    .orElse(true))
             .isPresent();
   }
 

@@ -108,14 +108,13 @@ record Reelection(EngineContext ctx, MonitoredMaster master) {
   boolean isAnyLeftBehind(long since) {
     return new CommitStage(ctx, master)
         .astray()
-        .anyMatch(
-            node ->
-                node.roleRetry.isDue(ctx.now)
-                    && node.info().receivedAt()
-                        > Math.max(
-                                node.role.followsSince,
-                                Math.max(since, node.task.reconfigurationSentAt))
-                            + leftBehindMillis());
+        .anyMatch(node ->
+            node.roleRetry.isDue(ctx.now)
+                && node.info().receivedAt()
+                    > Math.max(
+                            node.role.followsSince,
+                            Math.max(since, node.task.reconfigurationSentAt))
+                        + leftBehindMillis());
   }
 
   private long leftBehindMillis() {

@@ -131,13 +131,10 @@ record ReplicaSetProposals(EngineContext ctx, MonitoredMaster master) {
           .proposal()
           .flatMap(StockMemory::replicaSet)
           .filter(offer -> offer.epoch() == master.configEpoch.value())
-          .filter(
-              offer ->
-                  master.votes.equals(
-                      new Votes(new Epoch(offer.epoch()), Optional.of(offer.leader()))))
-          .filter(
-              offer ->
-                  !sets().own().map(ReplicaSetRecord::version).equals(Optional.of(offer.version())))
+          .filter(offer ->
+              master.votes.equals(new Votes(new Epoch(offer.epoch()), Optional.of(offer.leader()))))
+          .filter(offer ->
+              !sets().own().map(ReplicaSetRecord::version).equals(Optional.of(offer.version())))
           .ifPresent(sets()::save);
     }
   }

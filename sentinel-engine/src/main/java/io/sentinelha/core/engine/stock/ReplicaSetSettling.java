@@ -93,11 +93,10 @@ record ReplicaSetSettling(EngineContext ctx, MonitoredMaster master) {
     List<String> caughtUp =
         master.nodes().stream()
             .filter(n -> n != master.current() && n.info().isLinked() && !n.skips.mayLackWrites())
-            .filter(
-                n ->
-                    Histories.position(n)
-                        .filter(at -> at.id().equals(target.id()) && at.offset() >= target.offset())
-                        .isPresent())
+            .filter(n ->
+                Histories.position(n)
+                    .filter(at -> at.id().equals(target.id()) && at.offset() >= target.offset())
+                    .isPresent())
             .map(ReplicaSets::name)
             .toList();
     if (proposal.maySettle(ReplicaSets.name(master.current()), caughtUp)) {

@@ -74,9 +74,8 @@ record ReplicaSets(EngineContext ctx, MonitoredMaster master) {
     if (!canonical(before).equals(canonical(next.deciding()))) {
       String members =
           next.deciding().members().stream()
-              .map(
-                  name ->
-                      Endpoint.parse(name).map(ctx::announced).map(Endpoint::toString).orElse(name))
+              .map(name ->
+                  Endpoint.parse(name).map(ctx::announced).map(Endpoint::toString).orElse(name))
               .collect(Collectors.joining(","));
       master.events.publish(EventName.REPLICA_SET, " members " + members);
     }

@@ -115,11 +115,10 @@ public record StockListener(EngineContext ctx, MonitoredMaster master) implement
     new ReplicaSetProposals(ctx, master).run();
     new MasterTrust(ctx, master)
         .proposal()
-        .ifPresent(
-            proposal -> {
-              master.remember(master.stock.memory.withLeader(proposal.leader()));
-              new Histories(master).learn(proposal);
-            });
+        .ifPresent(proposal -> {
+          master.remember(master.stock.memory.withLeader(proposal.leader()));
+          new Histories(master).learn(proposal);
+        });
   }
 
   @Override

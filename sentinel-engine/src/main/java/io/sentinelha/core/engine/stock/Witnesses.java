@@ -100,11 +100,10 @@ record Witnesses(MonitoredMaster master) {
         && !node.info().isReplica()
         && !isWitness(node)
         && master.replicas().stream()
-            .anyMatch(
-                r ->
-                    r.isFenced()
-                        && !r.isDown()
-                        && isWitness(r)
-                        && !r.data().isContainedIn(node.data()));
+            .anyMatch(r ->
+                r.isFenced()
+                    && !r.isDown()
+                    && isWitness(r)
+                    && !r.data().isContainedIn(node.data()));
   }
 }

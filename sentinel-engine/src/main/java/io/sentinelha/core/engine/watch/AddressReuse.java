@@ -172,9 +172,8 @@ public record AddressReuse(EngineContext ctx, MasterRegistry registry, Monitored
     Endpoint place = ctx.names.placeOf(node.address);
     return registry.masters().stream()
         .filter(other -> !master.otherNames.contains(other.name))
-        .filter(
-            other ->
-                other.nodes().stream().anyMatch(n -> ctx.names.placeOf(n.address).equals(place)))
+        .filter(other ->
+            other.nodes().stream().anyMatch(n -> ctx.names.placeOf(n.address).equals(place)))
         .anyMatch(other -> master.nodes().stream().noneMatch(n -> other.topology.has(n.address)));
   }
 

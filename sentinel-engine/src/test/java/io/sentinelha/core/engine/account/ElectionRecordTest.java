@@ -182,11 +182,10 @@ final class ElectionRecordTest {
         .allMatch(a -> a.timeline().get(0).what() == What.DOWN)
         .allMatch(a -> a.timeline().size() <= 300);
     assertThat(accounts().get(1).timeline())
-        .anySatisfy(
-            m -> {
-              assertThat(m.what()).isEqualTo(What.ABORTED);
-              assertThat(m.details()).startsWith("epoch " + first().epoch() + ": too few votes");
-            });
+        .anySatisfy(m -> {
+          assertThat(m.what()).isEqualTo(What.ABORTED);
+          assertThat(m.details()).startsWith("epoch " + first().epoch() + ": too few votes");
+        });
   }
 
   @Test

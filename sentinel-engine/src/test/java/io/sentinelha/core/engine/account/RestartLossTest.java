@@ -85,12 +85,11 @@ final class RestartLossTest {
     assertThat(losses()).containsExactly("+loss p 10.0.0.1 6379 10.0.0.1 6379 at-least 5000 ?");
     assertThat(accounts())
         .singleElement()
-        .satisfies(
-            told -> {
-              assertThat(told.outcome()).isEqualTo(Outcome.STAYED);
-              assertThat(told.id()).isEqualTo("p:restart-bbbbbbbb");
-              assertThat(told.timeline().get(0).details()).isEqualTo("200 keys before, 0 keys now");
-            });
+        .satisfies(told -> {
+          assertThat(told.outcome()).isEqualTo(Outcome.STAYED);
+          assertThat(told.id()).isEqualTo("p:restart-bbbbbbbb");
+          assertThat(told.timeline().get(0).details()).isEqualTo("200 keys before, 0 keys now");
+        });
     assertThat(subject.master().lastLoss()).isPresent();
   }
 

@@ -29,16 +29,15 @@ final class FailoverPausesTest {
   }
 
   private Optional<EngineReply> askVote(long epoch, boolean ordered) {
-    return subject.ask(
-        id ->
-            new Event.IsDownAsked(
-                id,
-                EngineFixture.MASTER.host(),
-                EngineFixture.MASTER.port(),
-                epoch,
-                ALICE,
-                0,
-                ordered));
+    return subject.ask(id ->
+        new Event.IsDownAsked(
+            id,
+            EngineFixture.MASTER.host(),
+            EngineFixture.MASTER.port(),
+            epoch,
+            ALICE,
+            0,
+            ordered));
   }
 
   @Test

@@ -20,11 +20,10 @@ final class MissingOffsetTest {
     trio.subject.answerInfo(MASTER, "role:master\r\nmaster_replid:" + "b".repeat(40));
 
     var reply =
-        trio.subject.ask(
-            id ->
-                isCoordinatedFailover
-                    ? new Event.HandOver(id, NAME)
-                    : new Event.Switchover(id, NAME, Optional.empty(), 5_000));
+        trio.subject.ask(id ->
+            isCoordinatedFailover
+                ? new Event.HandOver(id, NAME)
+                : new Event.Switchover(id, NAME, Optional.empty(), 5_000));
 
     assertThat(reply).get().asString().contains("has no replication offset");
     assertThat(trio.events()).doesNotContain("+try-failover");

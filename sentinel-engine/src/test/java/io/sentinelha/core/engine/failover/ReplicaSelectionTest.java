@@ -130,11 +130,10 @@ final class ReplicaSelectionTest {
           OptionalLong.of(offset),
           Optional.empty(),
           false,
-          history.map(
-              h ->
-                  h.id().equals(STREAM.id()) && h.offset() == 800 && offset > 1
-                      ? new History(h.id(), "", offset, -1)
-                      : h),
+          history.map(h ->
+              h.id().equals(STREAM.id()) && h.offset() == 800 && offset > 1
+                  ? new History(h.id(), "", offset, -1)
+                  : h),
           OptionalInt.empty(),
           "",
           isIncomplete,
@@ -208,11 +207,10 @@ final class ReplicaSelectionTest {
         .isEqualTo(
             text(told, "disconnected from its master for too long") + ": 13 s, 12 s allowed");
     assertThat(
-            reason(
-                r -> {
-                  r.node.health.wentDown(NOW - 10);
-                  r.node.health.cameUp(NOW);
-                }))
+            reason(r -> {
+              r.node.health.wentDown(NOW - 10);
+              r.node.health.cameUp(NOW);
+            }))
         .isEqualTo(text(told, "no INFO since it was down"));
     directory.add(
         new DurableState.Primary(
@@ -228,10 +226,8 @@ final class ReplicaSelectionTest {
     assertThat(reason(r -> {})).isEqualTo(text(told, "not yet in the replica set"));
     master.node().link.opened(ChannelKind.COMMAND, "10.0.0.9");
     assertThat(
-            reason(
-                r ->
-                    master.topology.applyInfo(
-                        master.node(), NodeInfo.parse("run_id:" + r.runId), NOW)))
+            reason(r ->
+                master.topology.applyInfo(master.node(), NodeInfo.parse("run_id:" + r.runId), NOW)))
         .isEqualTo(text(told, "its address leads to the master itself"));
     members = Set.of();
     Endpoint inZone = new Endpoint("10.0.0." + (3 + master.replicas().size()), 6379);
@@ -260,11 +256,10 @@ final class ReplicaSelectionTest {
 
     DataNode older = replica(r -> r.linkDownMillis = -1_000);
     DataNode newer =
-        replica(
-            r -> {
-              r.linkDownMillis = -1_000;
-              r.offset = 850;
-            });
+        replica(r -> {
+          r.linkDownMillis = -1_000;
+          r.offset = 850;
+        });
     assertThat(verdicts())
         .extracting(Verdict::replica)
         .containsExactly(newer.address, older.address);
@@ -294,11 +289,10 @@ final class ReplicaSelectionTest {
   void aPromotedReplicaPrecedesThoseWhoseDataItHas() {
     replica(r -> r.priority = 1);
     DataNode promoted =
-        replica(
-            r -> {
-              r.reportedRole = Role.PRIMARY;
-              r.history = Optional.of(new History("feedbeef99", STREAM.id(), 950, 801));
-            });
+        replica(r -> {
+          r.reportedRole = Role.PRIMARY;
+          r.history = Optional.of(new History("feedbeef99", STREAM.id(), 950, 801));
+        });
 
     assertThat(verdicts().get(0).replica()).isEqualTo(promoted.address);
   }
@@ -324,11 +318,10 @@ final class ReplicaSelectionTest {
   @Test
   void aReplicaThatLeftOutACommandIsPassedOverForACompleteOne() {
     DataNode incomplete =
-        replica(
-            r -> {
-              r.isIncomplete = true;
-              r.priority = 1;
-            });
+        replica(r -> {
+          r.isIncomplete = true;
+          r.priority = 1;
+        });
     assertThat(verdicts().get(0).replica()).isEqualTo(incomplete.address);
     replica(r -> {});
     assertThat(passedOver())
@@ -348,11 +341,10 @@ final class ReplicaSelectionTest {
   void aReplicaWithDataThatTheMasterLostComesFirst() {
     replica(r -> r.priority = 1);
     DataNode keeper =
-        replica(
-            r -> {
-              r.keepsMore = true;
-              r.history = Optional.of(new History("feedbeef99", "", 5, -1));
-            });
+        replica(r -> {
+          r.keepsMore = true;
+          r.history = Optional.of(new History("feedbeef99", "", 5, -1));
+        });
     assertThat(verdicts().get(0).replica()).isEqualTo(keeper.address);
     assertThat(verdicts().get(0).reason()).contains("that the master came back without");
   }
@@ -377,11 +369,10 @@ final class ReplicaSelectionTest {
   @Test
   void offsetOutranksPriorityIfConfigured() {
     DataNode preferred =
-        replica(
-            r -> {
-              r.priority = 1;
-              r.offset = 700;
-            });
+        replica(r -> {
+          r.priority = 1;
+          r.offset = 700;
+        });
     DataNode further = replica(r -> {});
     assertThat(verdicts().get(0).replica()).isEqualTo(preferred.address);
     offsetFirst = true;
@@ -392,11 +383,10 @@ final class ReplicaSelectionTest {
   @Test
   void priorityCountsOnlyWithinTheLagLimit() {
     DataNode preferred =
-        replica(
-            r -> {
-              r.priority = 1;
-              r.offset = 700;
-            });
+        replica(r -> {
+          r.priority = 1;
+          r.offset = 700;
+        });
     DataNode further = replica(r -> {});
     long earliest = NOW - 20 - 5_000 - 10_000; // The INFO's age, the limit, one INFO period.
     masterOffsets = sampled(earliest, 700);
@@ -443,11 +433,10 @@ final class ReplicaSelectionTest {
   @Test
   void lineageOutweighsPriority() {
     replica(r -> {});
-    replica(
-        r -> {
-          r.priority = 1;
-          r.history = Optional.of(new History("feedbeef99", "", 5, -1));
-        });
+    replica(r -> {
+      r.priority = 1;
+      r.history = Optional.of(new History("feedbeef99", "", 5, -1));
+    });
     assertThat(passedOver())
         .isEqualTo("has not replicated from this master; the best one: has the master's data");
   }
@@ -487,18 +476,16 @@ final class ReplicaSelectionTest {
 
   @Test
   void moreOfAnEarlierHistoryCountsAlthoughTheMasterHasANewOne() {
-    replica(
-        r -> {
-          r.history = Optional.of(new History("earlier", "", 25, -1));
-          r.offset = 25;
-          r.isSyncing = true;
-        });
+    replica(r -> {
+      r.history = Optional.of(new History("earlier", "", 25, -1));
+      r.offset = 25;
+      r.isSyncing = true;
+    });
     DataNode ahead =
-        replica(
-            r -> {
-              r.history = Optional.of(new History("earlier", "", 64, -1));
-              r.offset = 64;
-            });
+        replica(r -> {
+          r.history = Optional.of(new History("earlier", "", 64, -1));
+          r.offset = 64;
+        });
 
     assertThat(verdicts().get(0).replica()).isEqualTo(ahead.address);
   }

@@ -141,16 +141,15 @@ final class VoteHandlerTest {
     PrimarySettings settings = PrimarySettings.defaults(1).withDownAfterMillis(1_000);
     List<DurableState.Primary> names =
         Stream.of("first", "second")
-            .map(
-                name ->
-                    new DurableState.Primary(
-                        name,
-                        EngineFixture.MASTER,
-                        Epoch.ZERO,
-                        Epoch.ZERO,
-                        settings,
-                        List.of(replica),
-                        List.of()))
+            .map(name ->
+                new DurableState.Primary(
+                    name,
+                    EngineFixture.MASTER,
+                    Epoch.ZERO,
+                    Epoch.ZERO,
+                    settings,
+                    List.of(replica),
+                    List.of()))
             .toList();
     EngineFixture subject =
         new EngineFixture(

@@ -77,14 +77,13 @@ final class EventTest {
   @TestFactory
   Stream<DynamicTest> everyEventIsHandledEvenWhenItConcernsNothingKnown() {
     return Arrays.stream(Event.class.getPermittedSubclasses())
-        .map(
-            type ->
-                DynamicTest.dynamicTest(
-                    type.getSimpleName(),
-                    () -> {
-                      Event event = example(type);
-                      EngineFixture subject = EngineFixture.fresh();
-                      assertThatCode(() -> subject.feed(event)).doesNotThrowAnyException();
-                    }));
+        .map(type ->
+            DynamicTest.dynamicTest(
+                type.getSimpleName(),
+                () -> {
+                  Event event = example(type);
+                  EngineFixture subject = EngineFixture.fresh();
+                  assertThatCode(() -> subject.feed(event)).doesNotThrowAnyException();
+                }));
   }
 }

@@ -64,11 +64,10 @@ final class HostNamesTest {
 
     assertThat(subject.master().replicas())
         .singleElement()
-        .satisfies(
-            r -> {
-              assertThat(r.address()).isEqualTo(replica);
-              assertThat(r.follows()).contains(subject.master().address());
-            });
+        .satisfies(r -> {
+          assertThat(r.address()).isEqualTo(replica);
+          assertThat(r.follows()).contains(subject.master().address());
+        });
   }
 
   @Test
