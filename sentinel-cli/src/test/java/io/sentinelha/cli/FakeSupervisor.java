@@ -25,6 +25,9 @@ final class FakeSupervisor implements AutoCloseable {
   /** A master that is failed over right after the first request for its address. */
   static final String MOVING = "moving";
 
+  /** A master that begins to refuse the supervisor while a manual failover replaces it. */
+  static final String REFUSING = "refusing";
+
   /** A replica without which writes would stop. */
   static final String NEEDED_REPLICA = "127.0.0.1:6381";
 
@@ -69,6 +72,9 @@ final class FakeSupervisor implements AutoCloseable {
           "127.0.0.1",
           "master-port",
           "6379");
+  private static final List<String> REFUSING_REPLICA =
+      List.of(
+          "ip", "127.0.0.1", "port", "6379", "last-ping-reply", "40", "last-ok-ping-reply", "900");
   private static final List<String> FAILOVER =
       List.of(
           "id",
@@ -156,10 +162,15 @@ final class FakeSupervisor implements AutoCloseable {
   private static void answer(Past past, AtomicBoolean hasMoved, Args request, ReplyBuffer reply) {
     String word = request.text(1).toLowerCase(Locale.ROOT);
     boolean known =
-        request.count() < 3 || List.of("orders", HANGING, MOVING).contains(request.text(2));
+        request.count() < 3
+            || List.of("orders", HANGING, MOVING, REFUSING).contains(request.text(2));
+    boolean isRefusing = request.count() > 2 && request.text(2).equals(REFUSING);
     if (word.equals("get-master-addr-by-name")) {
       if (known) {
-        boolean isElsewhere = request.text(2).equals(MOVING) && hasMoved.getAndSet(true);
+        boolean isElsewhere =
+            isRefusing
+                ? hasMoved.get()
+                : request.text(2).equals(MOVING) && hasMoved.getAndSet(true);
         reply.array(2).bulk("127.0.0.1").bulk(isElsewhere ? "6380" : "6379");
       } else {
         reply.nilArray();
@@ -192,10 +203,15 @@ final class FakeSupervisor implements AutoCloseable {
     } else if (word.equals("master")) {
       reply.map(1).bulk("runid").bulk("former");
     } else if (word.equals("info-cache")) {
-      String role = request.text(2).equals(HANGING) ? "master" : "slave";
+      String role = isRefusing || request.text(2).equals(HANGING) ? "master" : "slave";
       reply.array(2).bulk(request.text(2)).array(2);
       reply.array(2).integer(5).bulk("run_id:other\r\nrole:slave\r\n");
       reply.array(2).integer(5).bulk("run_id:former\r\nrole:" + role + "\r\n");
+    } else if (word.equals("failover") && isRefusing) {
+      hasMoved.set(true);
+      reply.ok();
+    } else if (word.equals("replicas") && isRefusing && hasMoved.get()) {
+      list(reply, List.of(REFUSING_REPLICA));
     } else if (word.equals("failover")) {
       reply.error("NOGOODSLAVE No suitable replica to promote");
     } else if (word.equals("switchover")) {

@@ -238,6 +238,14 @@ final class QueryTest {
     assertThat(hanging.err()).contains("127.0.0.1:6379 has not confirmed that it replicates");
   }
 
+  @Test
+  void aFailoverReportsARefusalThatTheSupervisorLearnsOfMeanwhile() {
+    CliResult outcome = ask("failover", FakeSupervisor.REFUSING, "--yes");
+
+    assertThat(outcome.status()).isEqualTo(6);
+    assertThat(outcome.err()).contains("127.0.0.1:6379 has not confirmed that it replicates");
+  }
+
   @ParameterizedTest
   @CsvSource({"switchover", "failover"})
   void aMasterThatHasMovedSinceTheCommandBeganIsNotMovedAgain(String command) {

@@ -104,6 +104,13 @@ final class OutageRecoveryTest {
       port = group.supervisors().get(0).port;
       master.call("CONFIG", "SET", "requirepass", "changed");
       master.call("CLIENT", "KILL", "TYPE", "normal");
+      // The supervisors reconnect at different times, and the plan has the view of only one.
+      await()
+          .atMost(MAX_WAIT)
+          .untilAsserted(() ->
+              assertThat(run("status").toString())
+                  .contains("refuses the supervisors' login")
+                  .doesNotContain("as seen by"));
       expect("status", 5, "refuses the supervisors' login");
 
       Cli.Outcome order = run("failover mymaster --yes");

@@ -83,7 +83,7 @@ final class ManualMasterChange {
                 state(replica)));
       }
       obstacle().ifPresent(text -> print("  " + forecastLabel + ": " + text));
-      if (oldMasterRejectsSupervisors()) {
+      if (isRefusing(former)) {
         print(
             "  "
                 + before
@@ -105,8 +105,12 @@ final class ManualMasterChange {
         : "link " + replica.get("master-link-status");
   }
 
+  /** After the move. The refusal may have begun during the prompt or the failover. */
   boolean oldMasterRejectsSupervisors() {
-    return isRefusing(former);
+    return isRefusing(former)
+        || target.request("REPLICAS", name).maps().stream()
+            .anyMatch(
+                node -> before.equals(node.get("ip") + ":" + node.get("port")) && isRefusing(node));
   }
 
   /** Whether a node answers pings with an error such as NOAUTH, even if it is not down yet. */
