@@ -45,7 +45,7 @@ final class NodeProgram {
   private static synchronized void install() throws IOException {
     Files.createDirectories(FOLDER);
     require(
-        "this test needs Node.js 18 or later (Debian: apt-get install nodejs npm)",
+        "this test needs Node.js 26 or later",
         "node",
         "--version");
     // Tests run in parallel JVMs.
@@ -70,7 +70,7 @@ final class NodeProgram {
       return;
     }
     require(
-        "this test needs npm (Debian: apt-get install npm) and a reachable registry", "npm", "ci");
+        "this test needs npm and a reachable registry", "npm", "ci");
     Files.copy(lock, INSTALLED, StandardCopyOption.REPLACE_EXISTING);
   }
 
