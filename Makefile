@@ -26,7 +26,7 @@ build: ## build sentinel-cli/target/sentinel.jar without running tests
 dist: ## build the release archive, the Debian package and the image in target/dist
 	bin/dist
 
-fmt: ## format the sources (google-java-format; needs JDK 17 to 24)
+fmt: ## format the sources (google-java-format)
 	$(MVN) -q spotless:apply
 
 lint: ## run the format check and all static analysis, without tests

@@ -37,7 +37,7 @@
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- A fixed timestamp for all archive entries makes the build reproducible. -->
-    <project.build.outputTimestamp>2027-01-06T00:00:00Z</project.build.outputTimestamp>
+    <project.build.outputTimestamp>2027-01-08T00:00:00Z</project.build.outputTimestamp>
 
     <!-- The JUnit tags of each test tier (docs/testing.md). Without -Dtier, all tests run. -->
     <second-tier.tags>slow | redis | linux</second-tier.tags>

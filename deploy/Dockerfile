@@ -9,7 +9,7 @@
 # its state there.
 # To keep the file read-only: docker run ... sentinel-ha run /etc/sentinel.conf --state-dir /data
 #
-# BUILD_BASE  any image with a JDK, 17 or later, and bash
+# BUILD_BASE  any image with a JDK, 25 or later, and bash
 # BASE        the base image. On scratch, the C library and bash are copied from BUILD_BASE. If your
 #             scripts need more, use a distribution with bash and an equally recent C library.
 ARG BUILD_BASE=eclipse-temurin:25-jdk

@@ -24,22 +24,6 @@ stage() {
   [ -n "$keep_going" ] || exit 1
 }
 
-# Prints the major version of the given javac, or 0.
-javac_version() {
-  version=$("$1" -version 2>&1 | sed -n 's/^javac \([0-9]*\).*/\1/p')
-  echo "${version:-0}"
-}
-
-find_jdk25() {
-  for home in "${JAVA25_HOME:-}" /usr/lib/jvm/* /opt/java/* /opt/*jdk* \
-    /Library/Java/JavaVirtualMachines/*/Contents/Home; do
-    if [ -n "$home" ] && [ "$(javac_version "$home/bin/javac")" = 25 ]; then
-      echo "$home"
-      return
-    fi
-  done
-}
-
 # conda_program VARIABLE DIRECTORY PACKAGE VERSION [PROGRAM]: unless VARIABLE is set, installs the
 # package under target/ and points VARIABLE to its program.
 conda_program() {

@@ -18,21 +18,20 @@ jobs:
       fail-fast: false
       matrix:
         os: [ubuntu-latest, macos-latest]
-        java: [17, 21, 25]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 30
     steps:
       - uses: actions/checkout@v7
-      - uses: actions/setup-java@v6
+      - uses: ./.github/actions/toolchain
+      - uses: actions/cache@v5
         with:
-          distribution: temurin
-          java-version: ${{ matrix.java }}
-          cache: maven
+          path: ~/.m2/repository
+          key: maven-${{ matrix.os }}-${{ hashFiles('**/pom.xml') }}
       - run: bin/test --lint
       - uses: actions/upload-artifact@v7
         if: failure()
         with:
-          name: reports-${{ matrix.os }}-${{ matrix.java }}
+          name: reports-${{ matrix.os }}
           path: '*/target/surefire-reports'
 
   all:
@@ -53,6 +52,10 @@ jobs:
       - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
+      - uses: ./.github/actions/toolchain
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
       - run: .ci/run
       - uses: actions/upload-artifact@v7
         if: failure()

@@ -20,10 +20,7 @@ jobs:
       packages: write
     steps:
       - uses: actions/checkout@v7
-      - uses: actions/setup-java@v6
-        with:
-          distribution: temurin
-          java-version: 25
+      - uses: ./.github/actions/toolchain
       - run: bin/release check "$GITHUB_REF_NAME"
       - run: bin/release packages
       - run: echo "$TOKEN" | docker login ghcr.io --username "$GITHUB_ACTOR" --password-stdin
@@ -50,10 +47,7 @@ jobs:
       ATTEST: ${{ !github.event.repository.private || vars.ATTEST == 'true' }}
     steps:
       - uses: actions/checkout@v7
-      - uses: actions/setup-java@v6
-        with:
-          distribution: temurin
-          java-version: 25
+      - uses: ./.github/actions/toolchain
       - uses: actions/download-artifact@v8
         with:
           path: target/dist

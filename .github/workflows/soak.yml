@@ -45,15 +45,10 @@ jobs:
       - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
-      - uses: actions/setup-java@v6
+      - uses: ./.github/actions/toolchain
+      - uses: actions/setup-node@v6
         with:
-          distribution: temurin
-          # The last one is the default.
-          java-version: |
-            25
-            17
-      # bin/soak and the launcher look there, so the test groups run on a release's JVM.
-      - run: mkdir -p /opt/java && ln -s "$JAVA_HOME_25_X64" /opt/java/25
+          node-version: 26
       # Ends before the job's limit, which would cancel the upload too.
       - run: bin/soak ${{ matrix.part }}
         timeout-minutes: 90

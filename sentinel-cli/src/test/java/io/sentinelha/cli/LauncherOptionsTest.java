@@ -168,12 +168,15 @@ final class LauncherOptionsTest {
     assertThat(options(kind)).containsSubsequence(withoutCode);
   }
 
-  /** Java 17.0.9 to 17.0.11 and 21.0.2 refuse to start otherwise. */
   @Test
-  void anOptionThatWasOnceExperimentalIsUnlocked() throws IOException {
-    variables.put("SENTINEL_JAVA_OPTS", "-XX:+UnlockExperimentalVMOptions");
+  void anOlderJvmIsRefusedWithItsVersion() throws Exception {
+    write("lib/runtime/release", "JAVA_VERSION=\"21.0.2\"\n");
+    ProcessBuilder builder = new ProcessBuilder("sh", "bin/sentinel", "status");
+    builder.environment().put("SENTINEL_JAVA", root.resolve("lib/runtime/bin/java").toString());
+    Process process = builder.directory(root.toFile()).redirectErrorStream(true).start();
 
-    assertThat(options("status"))
-        .containsSubsequence("-XX:+UnlockExperimentalVMOptions", "-XX:TrimNativeHeapInterval=5000");
+    assertThat(new String(process.getInputStream().readAllBytes(), UTF_8))
+        .contains("is Java 21.0.2; install Java 25 or later");
+    assertThat(process.waitFor()).isEqualTo(1);
   }
 }
