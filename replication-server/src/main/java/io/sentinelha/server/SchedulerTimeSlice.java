@@ -1,16 +1,19 @@
 package io.sentinelha.server;
 
+import static java.lang.foreign.ValueLayout.ADDRESS;
+import static java.lang.foreign.ValueLayout.JAVA_INT;
+import static java.lang.foreign.ValueLayout.JAVA_LONG;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
-import java.lang.reflect.Array;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,8 +23,7 @@ import org.slf4j.LoggerFactory;
  * wake-up latency on a busy machine. The thread's CPU share does not change, and no privileges are
  * needed.
  *
- * <p>Needs Linux 6.12, and Java 24, from which on the launcher enables native access. Calls the
- * foreign function API by reflection because the product is built for Java 17.
+ * <p>Needs Linux 6.12.
  */
 final class SchedulerTimeSlice {
 
@@ -29,8 +31,6 @@ final class SchedulerTimeSlice {
 
   /** Below the kernel's default slice, and above the event loop's usual run time. */
   private static final long SLICE_NANOS = 500_000;
-
-  private static final int FIRST_JAVA = 24;
 
   /** The system call number of {@code sched_setattr}, by architecture. */
   private static final Map<String, Long> SYSCALL_NUMBERS = Map.of("amd64", 314L, "aarch64", 274L);
@@ -56,7 +56,7 @@ final class SchedulerTimeSlice {
   static void requestShortSlice() {
     String name = System.getProperty("os.arch", "");
     Long call = SYSCALL_NUMBERS.get(name);
-    if (call == null || Runtime.version().feature() < FIRST_JAVA) {
+    if (call == null) {
       return;
     }
     try {
@@ -91,17 +91,17 @@ final class SchedulerTimeSlice {
   }
 
   private static String request(long call, Path thread) {
-    try {
+    try (Arena arena = Arena.ofConfined()) {
       String stat = Files.readString(thread.resolve("stat"), ISO_8859_1);
       String[] fields = stat.substring(stat.lastIndexOf(')') + 1).trim().split(" ");
       if (!fields[POLICY_FIELD].equals("0")) {
         return "skipped, the thread has scheduling policy " + fields[POLICY_FIELD];
       }
-      ByteBuffer attributes = ByteBuffer.allocate(ATTRIBUTES).order(ByteOrder.nativeOrder());
-      attributes.putInt(ATTRIBUTES);
-      attributes.putLong(FLAGS_AT, RESET_ON_FORK);
-      attributes.putInt(NICE_AT, Integer.parseInt(fields[NICE_FIELD]));
-      attributes.putLong(RUNTIME_AT, SLICE_NANOS);
+      MemorySegment attributes = arena.allocate(ATTRIBUTES, Long.BYTES);
+      attributes.set(JAVA_INT, 0, ATTRIBUTES);
+      attributes.set(JAVA_LONG, FLAGS_AT, RESET_ON_FORK);
+      attributes.set(JAVA_INT, NICE_AT, Integer.parseInt(fields[NICE_FIELD]));
+      attributes.set(JAVA_LONG, RUNTIME_AT, SLICE_NANOS);
       long id = Long.parseLong(String.valueOf(thread.getFileName()));
       return "sched_setattr returned " + call(call, id, attributes);
     } catch (Throwable e) { // An older or hardened system: keep the default slice.
@@ -109,45 +109,14 @@ final class SchedulerTimeSlice {
     }
   }
 
-  private static Object call(long number, long thread, ByteBuffer attributes) throws Throwable {
-    Class<?> linkers = type("Linker");
-    Class<?> options = type("Linker$Option");
-    Class<?> descriptors = type("FunctionDescriptor");
-    Class<?> segments = type("MemorySegment");
-    Class<?> layouts = type("MemoryLayout");
-    Object arena = type("Arena").getMethod("ofAuto").invoke(null);
-    Object segment =
-        type("SegmentAllocator")
-            .getMethod("allocate", long.class, long.class)
-            .invoke(arena, (long) ATTRIBUTES, (long) Long.BYTES);
-    ByteBuffer nativeBuffer = (ByteBuffer) segments.getMethod("asByteBuffer").invoke(segment);
-    nativeBuffer.put(attributes.clear());
-    Object linker = linkers.getMethod("nativeLinker").invoke(null);
-    Object lookup = linkers.getMethod("defaultLookup").invoke(linker);
-    Object symbol =
-        ((Optional<?>)
-                type("SymbolLookup").getMethod("find", String.class).invoke(lookup, "syscall"))
-            .orElseThrow();
-    Object wide = type("ValueLayout").getField("JAVA_LONG").get(null);
-    Object address = type("ValueLayout").getField("ADDRESS").get(null);
-    Object parameters = Array.newInstance(layouts, 4);
-    Array.set(parameters, 0, wide);
-    Array.set(parameters, 1, wide);
-    Array.set(parameters, 2, address);
-    Array.set(parameters, 3, wide);
-    Object descriptor =
-        descriptors.getMethod("of", layouts, layouts.arrayType()).invoke(null, wide, parameters);
-    Object variadic = Array.newInstance(options, 1);
-    Array.set(variadic, 0, options.getMethod("firstVariadicArg", int.class).invoke(null, 1));
+  @SuppressWarnings("restricted") // The launcher enables native access.
+  private static long call(long number, long thread, MemorySegment attributes) throws Throwable {
+    Linker linker = Linker.nativeLinker();
     MethodHandle syscall =
-        (MethodHandle)
-            linkers
-                .getMethod("downcallHandle", segments, descriptors, options.arrayType())
-                .invoke(linker, symbol, descriptor, variadic);
-    return syscall.invokeWithArguments(number, thread, segment, 0L);
-  }
-
-  private static Class<?> type(String name) throws ClassNotFoundException {
-    return Class.forName("java.lang.foreign." + name);
+        linker.downcallHandle(
+            linker.defaultLookup().findOrThrow("syscall"),
+            FunctionDescriptor.of(JAVA_LONG, JAVA_LONG, JAVA_LONG, ADDRESS, JAVA_LONG),
+            Linker.Option.firstVariadicArg(1));
+    return (long) syscall.invokeExact(number, thread, attributes, 0L);
   }
 }

@@ -10,9 +10,7 @@ import java.time.Duration;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
-/**
- * Where the JVM and kernel support it, a thread gets a short time slice and keeps its nice value.
- */
+/** Where the kernel supports it, a thread gets a short time slice and keeps its nice value. */
 @NeedsLinux
 final class SchedulerTimeSliceTest {
 
@@ -25,7 +23,7 @@ final class SchedulerTimeSliceTest {
 
     SchedulerTimeSlice.requestShortSlice();
 
-    if (Runtime.version().feature() >= 24 && isLinux612() && !before.isEmpty()) {
+    if (isLinux612() && !before.isEmpty()) {
       Awaitility.await()
           .atMost(Duration.ofSeconds(20))
           .until(() -> slice(thread).equals(HALF_A_MILLISECOND));

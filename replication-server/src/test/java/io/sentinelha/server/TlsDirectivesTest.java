@@ -168,14 +168,8 @@ final class TlsDirectivesTest {
   }
 
   @Test
-  void groupsAreEnforcedOrStopTheStart() throws Exception {
-    String line = "tls-groups ?unknown:X25519:P-384";
-    if (Runtime.version().feature() < 20) {
-      assertThatThrownBy(() -> start(line))
-          .hasMessageContaining("-Djdk.tls.namedGroups=x25519,secp384r1");
-      return;
-    }
-    start(line);
+  void groupsAreEnforced() throws Exception {
+    start("tls-groups ?unknown:X25519:P-384");
     assertThat(call(offering("secp384r1"), "PING")).startsWith("+PONG");
     assertThatThrownBy(() -> call(offering("secp521r1"), "PING")).isInstanceOf(IOException.class);
   }
@@ -183,9 +177,7 @@ final class TlsDirectivesTest {
   private SSLSocket offering(String group) throws Exception {
     SSLSocket socket = connect(root.issue("client").context(root));
     SSLParameters parameters = socket.getSSLParameters();
-    SSLParameters.class
-        .getMethod("setNamedGroups", String[].class)
-        .invoke(parameters, (Object) new String[] {group});
+    parameters.setNamedGroups(new String[] {group});
     socket.setSSLParameters(parameters);
     return socket;
   }

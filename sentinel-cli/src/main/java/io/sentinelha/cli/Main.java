@@ -182,7 +182,7 @@ final class Main implements Runnable {
     } finally {
       GracefulShutdown.PROCESS.ended(status);
     }
-    // Since Java 21, System.exit searches the jar for a logger, which is slower than a query.
+    // System.exit searches the jar for a logger, which is slower than a query.
     if (status != 0 || isDaemon(arguments) || wouldOutliveMain()) {
       System.exit(status);
     }

@@ -14,20 +14,12 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 
 /**
- * Applies {@code tls-groups}. Before Java 20, the groups can be chosen only for the whole JVM, with
- * a system property.
+ * Applies {@code tls-groups}.
  *
  * @see "OpenSSL: SSL_CTX_set1_groups_list(3)"
  */
 final class KeyExchangeGroups {
 
-  private static final String PROPERTY = "jdk.tls.namedGroups";
-  private static final boolean PER_CONNECTION = Runtime.version().feature() >= 20;
-  private static final List<String> OF_JAVA_17 =
-      List.of(
-          ("x25519 secp256r1 secp384r1 secp521r1 x448"
-                  + " ffdhe2048 ffdhe3072 ffdhe4096 ffdhe6144 ffdhe8192")
-              .split(" "));
   private static final Map<String, String> ALIASES =
       Map.of(
           "prime256v1", "secp256r1",
@@ -43,25 +35,11 @@ final class KeyExchangeGroups {
       return context;
     }
     List<String> groups = parse(list);
-    if (!PER_CONNECTION) {
-      String value = String.join(",", groups);
-      if (!value.equalsIgnoreCase(System.getProperty(PROPERTY))) {
-        throw new IllegalArgumentException(
-            "tls-groups needs Java 20 or later, or SENTINEL_JAVA_OPTS=-D" + PROPERTY + "=" + value);
-      }
-      return context;
-    }
     return new DelegatingSslContext(context) {
       @Override
       protected void initEngine(SSLEngine engine) {
         SSLParameters parameters = engine.getSSLParameters();
-        try {
-          SSLParameters.class
-              .getMethod("setNamedGroups", String[].class)
-              .invoke(parameters, (Object) groups.toArray(String[]::new));
-        } catch (ReflectiveOperationException e) {
-          throw new IllegalStateException("cannot apply tls-groups", e);
-        }
+        parameters.setNamedGroups(groups.toArray(String[]::new));
         engine.setSSLParameters(parameters);
       }
     };
@@ -96,13 +74,10 @@ final class KeyExchangeGroups {
   }
 
   private static List<String> supported() {
-    if (!PER_CONNECTION) {
-      return OF_JAVA_17;
-    }
     try {
       SSLParameters defaults = SSLContext.getDefault().createSSLEngine().getSSLParameters();
-      return List.of((String[]) SSLParameters.class.getMethod("getNamedGroups").invoke(defaults));
-    } catch (ReflectiveOperationException | NoSuchAlgorithmException e) {
+      return List.of(defaults.getNamedGroups());
+    } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("cannot list the JVM's key exchange groups", e);
     }
   }

@@ -34,14 +34,13 @@ public record Terminal(int width) {
         : UNLIMITED;
   }
 
-  @SuppressWarnings("SystemConsoleNull") // Only where there is no /proc.
   private static boolean isOutputATerminal() {
     try {
       return Files.readSymbolicLink(Path.of("/proc/self/fd/1"))
           .toString()
           .matches("/dev/(pts/|tty).*");
     } catch (IOException e) {
-      return System.console() != null;
+      return console().isPresent();
     }
   }
 
@@ -70,7 +69,7 @@ public record Terminal(int width) {
   private static List<String> fill(List<String> words, int room) {
     List<String> lines = new ArrayList<>(List.of(""));
     for (String word : words) {
-      String last = lines.get(lines.size() - 1);
+      String last = lines.getLast();
       if (last.isEmpty() || last.length() + 1 + word.length() <= room) {
         lines.set(lines.size() - 1, last.isEmpty() ? word : last + " " + word);
       } else {
@@ -93,16 +92,7 @@ public record Terminal(int width) {
     }
   }
 
-  @SuppressWarnings("SystemConsoleNull") // Java 22 to 24 are handled by isTerminal.
   public static Optional<Console> console() {
-    return Optional.ofNullable(System.console()).filter(Terminal::isTerminal);
-  }
-
-  private static boolean isTerminal(Console console) {
-    try {
-      return (Boolean) Console.class.getMethod("isTerminal").invoke(console);
-    } catch (ReflectiveOperationException e) {
-      return true; // Before Java 22, only a terminal has a console.
-    }
+    return Optional.ofNullable(System.console()).filter(Console::isTerminal);
   }
 }

@@ -4,9 +4,9 @@ import java.util.Timer;
 import java.util.TimerTask;
 
 /**
- * Runs a full collection whenever the heap of a supervisor, proxy or command has grown. Java 17's
- * serial collector does that itself. Java 25's lets garbage fill the maximum heap first, which by
- * default is a quarter of the machine's memory.
+ * Runs a full collection whenever the heap of a supervisor, proxy or command has grown. The serial
+ * collector lets garbage fill the maximum heap first, which by default is a quarter of the
+ * machine's memory.
  */
 public final class HeapGrowthLimit extends TimerTask {
 

@@ -104,7 +104,7 @@ public final class PagePool {
     return spare.poll();
   }
 
-  /** Java 17 has no supported API to free a buffer at once. The fallback is garbage collection. */
+  /** No supported API frees a direct buffer at once. The fallback is garbage collection. */
   private static Consumer<ByteBuffer> freeing() {
     try {
       Class<?> type = Class.forName("sun.misc.Unsafe");
