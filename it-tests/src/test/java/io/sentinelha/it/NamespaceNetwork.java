@@ -85,8 +85,10 @@ public final class NamespaceNetwork {
   }
 
   private void connect(Host host) throws IOException {
-    String link = "link add %s netns %s type veth peer name eth0 netns %s";
-    ip(link.formatted(host.port, switchNamespace, host.namespace).split(" "));
+    ip(
+        "link add %s netns %s type veth peer name eth0 netns %s"
+            .formatted(host.port, switchNamespace, host.namespace)
+            .split(" "));
     in(host.namespace, "address", "add", host.inside + "/24", "dev", "eth0");
     in(host.namespace, "link", "set", "eth0", "up");
     inSwitch("link", "set", host.port, "master", TOGETHER, "up");

@@ -208,9 +208,7 @@ public final class SentinelWriter implements AutoCloseable {
 
   public Optional<Acknowledged> latest() {
     synchronized (acknowledged) {
-      return acknowledged.isEmpty()
-          ? Optional.empty()
-          : Optional.of(acknowledged.get(acknowledged.size() - 1));
+      return acknowledged.isEmpty() ? Optional.empty() : Optional.of(acknowledged.getLast());
     }
   }
 

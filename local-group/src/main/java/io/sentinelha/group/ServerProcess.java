@@ -73,7 +73,7 @@ public final class ServerProcess implements Node {
     }
     Process started = builder.start();
     RUNNING.add(started);
-    var unused = started.onExit().thenAccept(RUNNING::remove);
+    var _ = started.onExit().thenAccept(RUNNING::remove);
     return started;
   }
 
@@ -163,7 +163,7 @@ public final class ServerProcess implements Node {
   /** Waits for the process to exit, then runs the same command again. */
   @Override
   public void restart() throws IOException, InterruptedException {
-    var unused = waitForEnd(EXIT_TIMEOUT_SECONDS);
+    var _ = waitForEnd(EXIT_TIMEOUT_SECONDS);
     process = startUnlessExiting(builder);
   }
 

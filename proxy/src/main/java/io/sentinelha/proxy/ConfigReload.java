@@ -83,7 +83,7 @@ record ConfigReload(
       }
     }
     // As after a restart, because the port in moving-host stands for that of the first master.
-    running.sort(Comparator.comparing(master -> names.indexOf(master.name)));
+    running.sort(Comparator.comparingInt(master -> names.indexOf(master.name)));
     if (!added.isEmpty() || !removed.isEmpty()) {
       applied.add("master");
     }

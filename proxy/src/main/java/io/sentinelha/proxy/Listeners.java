@@ -157,7 +157,7 @@ final class Listeners {
   }
 
   private List<Runnable> closersOf(MasterService service) {
-    return closers.computeIfAbsent(service, unused -> new ArrayList<>());
+    return closers.computeIfAbsent(service, _ -> new ArrayList<>());
   }
 
   synchronized void close(MasterService service) {

@@ -150,7 +150,7 @@ final class MasterService {
     List.copyOf(probes.values()).forEach(probe -> probe.tick(now));
     subscribers.tick();
     link.ifPresent(open -> open.tick(now, isStandby(), router.roleEpoch()));
-    update(unused -> link.flatMap(StandbyLink::sourceMaster).ifPresent(router::onSourceMaster));
+    update(_ -> link.flatMap(StandbyLink::sourceMaster).ifPresent(router::onSourceMaster));
   }
 
   void onSupervisorIdentified(HostPort address, String id) {
@@ -175,7 +175,7 @@ final class MasterService {
     supervisors.onLost(address);
     rules.onLost(address);
     link.ifPresent(open -> open.onSupervisorLost(address));
-    update(unused -> router.onSupervisorLost(address));
+    update(_ -> router.onSupervisorLost(address));
   }
 
   /** Passes news to the router, and applies what follows from it. */
@@ -269,7 +269,7 @@ final class MasterService {
   void onQuiet(long routesNumber) {
     if (routesNumber == routes.number) {
       busyGroups--;
-      update(unused -> {});
+      update(_ -> {});
     }
   }
 

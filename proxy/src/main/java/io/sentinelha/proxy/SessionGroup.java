@@ -144,7 +144,7 @@ final class SessionGroup {
   }
 
   void reportProgress() {
-    toControl(() -> service.update(unused -> {}));
+    toControl(() -> service.update(_ -> {}));
   }
 
   void apply(Routes next) {

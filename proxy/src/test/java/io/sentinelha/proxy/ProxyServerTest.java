@@ -344,8 +344,11 @@ final class ProxyServerTest {
     ScriptedNode replica = open(new ScriptedNode(sockets, c -> unlessStopped(bulk("role:slave"))));
     String info = "role:master\r\nslave0:ip=127.0.0.1,port=" + replica.port() + ",state=online";
     ScriptedNode source = open(new ScriptedNode(sockets, c -> unlessStopped(bulk(info))));
-    String link = "--source-pass p --standby-port %d --source-server 127.0.0.1:%d";
-    startProxy(startMaster(OK), link.formatted(FreePorts.next(), source.port()).split(" "));
+    startProxy(
+        startMaster(OK),
+        "--source-pass p --standby-port %d --source-server 127.0.0.1:%d"
+            .formatted(FreePorts.next(), source.port())
+            .split(" "));
     until(() -> replica.commands.contains("INFO"));
 
     stopped.set(true);

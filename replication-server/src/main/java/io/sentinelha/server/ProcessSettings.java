@@ -31,7 +31,7 @@ final class ProcessSettings {
   }
 
   private static String checked(String text) {
-    var unused = ShutdownOptions.of(text);
+    var _ = ShutdownOptions.of(text);
     return text.toLowerCase(Locale.ROOT);
   }
 

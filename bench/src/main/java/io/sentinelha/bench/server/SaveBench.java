@@ -51,7 +51,7 @@ public final class SaveBench implements Callable<Integer> {
         Thread.sleep(3_000);
         printf("%s: %s%n", kind, writer.note());
         Rounds.Measurement<ServerKind, OperationImpact> saveAndVerify =
-            (unused, number) -> {
+            (_, number) -> {
               OperationImpact round =
                   OperationImpact.measure(
                       server, writer, load.seconds, () -> save(server, control, () -> {}));

@@ -182,7 +182,7 @@ public final class MassFailoverBench implements Callable<Integer> {
           int port = Integer.parseInt(RespClient.text(address.get(1)));
           if (port != groups.masters().get(group).port && takesWrite(port)) {
             outages.add(SummaryStatistics.millis(due[group], System.nanoTime()) / 1_000);
-            waiting.remove(group);
+            waiting.remove(/* element */ group);
           }
         }
       }

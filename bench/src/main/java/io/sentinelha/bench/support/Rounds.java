@@ -64,7 +64,7 @@ public final class Rounds {
       Predicate<Series<R>> isComplete)
       throws IOException, InterruptedException {
     List<Series<R>> all = new ArrayList<>();
-    contenders.forEach(unused -> all.add(new Series<>(new ArrayList<>())));
+    contenders.forEach(_ -> all.add(new Series<>(new ArrayList<>())));
     for (int round = 1; !all.stream().allMatch(isComplete); round++) {
       for (int turn = 0; turn < all.size(); turn++) {
         int i = reverses && round % 2 == 0 ? all.size() - 1 - turn : turn;

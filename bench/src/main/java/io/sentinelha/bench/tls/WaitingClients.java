@@ -91,7 +91,7 @@ final class WaitingClients implements AutoCloseable {
 
   private static String nextPayload(RespClient client) throws IOException {
     List<RespValue> parts = RespClient.elements(client.receive(ProxiedGroup.TIMEOUT_MILLIS));
-    return parts.isEmpty() ? "" : RespClient.text(parts.get(parts.size() - 1));
+    return parts.isEmpty() ? "" : RespClient.text(parts.getLast());
   }
 
   @Override

@@ -25,7 +25,7 @@ final class EmptyMasterTest {
   private static final int KEYS = 100;
 
   /** Whether the master restarts before or after the supervisors mark it as down. */
-  private enum Return {
+  enum Return {
     BEFORE_IT_IS_DOWN(10_000),
     AFTER_IT_IS_DOWN(1_000);
 

@@ -51,7 +51,7 @@ final class FalseAlarmDetector implements AutoCloseable {
   }
 
   private NavigableSet<Long> repliesOf(GroupProcess server) {
-    return replies.computeIfAbsent(server, unused -> new ConcurrentSkipListSet<>());
+    return replies.computeIfAbsent(server, _ -> new ConcurrentSkipListSet<>());
   }
 
   /** Whether two down-after periods have passed without an event; a false alarm shows by then. */

@@ -132,7 +132,7 @@ final class FaultInjector implements AutoCloseable {
       case ALL_SERVERS -> group.servers();
       case RANDOM_SUBSET -> {
         Random random = new Random(roles.choice());
-        yield group.processes().stream().filter(unused -> random.nextBoolean()).toList();
+        yield group.processes().stream().filter(_ -> random.nextBoolean()).toList();
       }
       case REPLICA -> List.of(replica);
       case REPLICA_AND_SUPERVISOR -> List.of(replica, group.supervisorBeside(replica));

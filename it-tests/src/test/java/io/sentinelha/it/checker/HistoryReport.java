@@ -68,8 +68,7 @@ record HistoryReport(
         delays.isEmpty()
             ? ""
             : " (median %s, max %s)"
-                .formatted(
-                    seconds(delays.get(delays.size() / 2)), seconds(delays.get(delays.size() - 1)));
+                .formatted(seconds(delays.get(delays.size() / 2)), seconds(delays.getLast()));
     return "%d acknowledged writes, %d reads, %d promotions; %s; writable within %s after %d of %d heals%s"
         .formatted(
             acknowledged,

@@ -54,7 +54,7 @@ final class PacketFilter {
       String match = listeningPortOnly ? " -p tcp --dport " + receiver.port() : "";
       for (GroupProcess sender : from) {
         rulesByNamespace
-            .computeIfAbsent(receiver.namespace(), unused -> new LinkedHashSet<>())
+            .computeIfAbsent(receiver.namespace(), _ -> new LinkedHashSet<>())
             .add("-A INPUT -i eth0 -s " + sender.address() + match + " -j DROP\n");
       }
     }

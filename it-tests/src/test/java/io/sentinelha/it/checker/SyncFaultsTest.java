@@ -35,7 +35,7 @@ final class SyncFaultsTest {
   private static final long SEED = Long.getLong("sync.faults.seed", 1);
 
   /** Fast writers, so that each fault meets writes in flight. */
-  private record BusyWriters(@Override boolean isAppendOnly) implements Deployment {
+  private record BusyWriters(boolean isAppendOnly) implements Deployment {
     @Override
     public boolean hasOnlySentinelWriters() {
       return true;

@@ -135,7 +135,7 @@ final class LedgerWriter implements AutoCloseable {
       }
     }
     if (lastAcknowledged < id && !calls.isEmpty()) {
-      throw new IOException("the last call: " + calls.get(calls.size() - 1));
+      throw new IOException("the last call: " + calls.getLast());
     }
     return lastAcknowledged >= id;
   }

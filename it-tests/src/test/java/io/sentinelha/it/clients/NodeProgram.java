@@ -44,10 +44,7 @@ final class NodeProgram {
 
   private static synchronized void install() throws IOException {
     Files.createDirectories(FOLDER);
-    require(
-        "this test needs Node.js 26 or later",
-        "node",
-        "--version");
+    require("this test needs Node.js 26 or later", "node", "--version");
     // Tests run in parallel JVMs.
     try (FileChannel turn = FileChannel.open(INSTALL_LOCK, CREATE, WRITE)) {
       turn.lock(); // Until it is closed.
@@ -69,8 +66,7 @@ final class NodeProgram {
     if (isSame(lock, INSTALLED)) {
       return;
     }
-    require(
-        "this test needs npm and a reachable registry", "npm", "ci");
+    require("this test needs npm and a reachable registry", "npm", "ci");
     Files.copy(lock, INSTALLED, StandardCopyOption.REPLACE_EXISTING);
   }
 

@@ -68,8 +68,11 @@ final class ProxiedLibrariesTest {
 
   private static void setTimeouts(ServerProcess supervisor, int downAfter, int failover)
       throws IOException {
-    String command = "SENTINEL SET mymaster down-after-milliseconds %s failover-timeout %s";
-    Query.ok(supervisor.port, command.formatted(downAfter, failover).split(" "));
+    Query.ok(
+        supervisor.port,
+        "SENTINEL SET mymaster down-after-milliseconds %s failover-timeout %s"
+            .formatted(downAfter, failover)
+            .split(" "));
   }
 
   private void measure(String name, Executable fault) throws Throwable {

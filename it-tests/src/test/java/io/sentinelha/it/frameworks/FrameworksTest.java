@@ -199,9 +199,12 @@ final class FrameworksTest {
   }
 
   private static void setDownAfter(ProcessGroup group, int millis) throws IOException {
-    String command = "SENTINEL SET %s down-after-milliseconds %s failover-timeout %s";
     for (ServerProcess supervisor : group.supervisors()) {
-      Query.ok(supervisor.port, command.formatted(NAME, millis, FAILOVER_MILLIS).split(" "));
+      Query.ok(
+          supervisor.port,
+          "SENTINEL SET %s down-after-milliseconds %s failover-timeout %s"
+              .formatted(NAME, millis, FAILOVER_MILLIS)
+              .split(" "));
     }
   }
 

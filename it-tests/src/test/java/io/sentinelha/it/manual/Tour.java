@@ -176,7 +176,7 @@ final class Tour {
       if (!event.getValue().isEmpty()) {
         text.append(text.isEmpty() ? "" : "\n").append("# ").append(event.getValue()).append('\n');
       }
-      text.append(lines.get(lines.size() - 1)).append('\n');
+      text.append(lines.getLast()).append('\n');
     }
     return text.toString();
   }

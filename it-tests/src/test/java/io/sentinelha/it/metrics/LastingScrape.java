@@ -9,6 +9,7 @@ import java.math.BigDecimal;
 import java.net.ConnectException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -55,7 +56,7 @@ final class LastingScrape {
     try {
       Map<String, Double> series = new HashMap<>(Scrape.of(port).series());
       series.put("up", 1.0);
-      return series;
+      return Collections.unmodifiableMap(series);
     } catch (ConnectException e) {
       return Map.of("up", 0.0);
     }

@@ -12,11 +12,6 @@ record PageHeadline(String tone, String text) {
 
   private static final Path PAGE =
       CheckedCommand.ROOT.resolve("metrics/src/main/resources/io/sentinelha/metrics/page");
-  private static final String SCRIPT =
-      """
-      import { headline, problemsOf } from "./problems.js";
-      for (const { status } of %s) console.log(headline(status, problemsOf(status)).join(" "));
-      """;
 
   /** Takes the list of supervisors from {@code status --json}. */
   static List<PageHeadline> of(JsonNode supervisors, Path directory) throws IOException {
@@ -25,7 +20,13 @@ record PageHeadline(String tone, String text) {
       Files.copy(PAGE.resolve(module), copy.resolve(module));
     }
     Files.writeString(copy.resolve("package.json"), "{\"type\": \"module\"}");
-    Files.writeString(copy.resolve("main.js"), SCRIPT.formatted(supervisors));
+    Files.writeString(
+        copy.resolve("main.js"),
+        """
+        import { headline, problemsOf } from "./problems.js";
+        for (const { status } of %s) console.log(headline(status, problemsOf(status)).join(" "));
+        """
+            .formatted(supervisors));
     return CheckedCommand.run(copy, "node", "main.js")
         .lines()
         .map(line -> line.split(" ", 2))

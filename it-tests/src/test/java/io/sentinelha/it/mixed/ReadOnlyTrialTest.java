@@ -52,7 +52,7 @@ final class ReadOnlyTrialTest {
       List<RespClient> monitors = new ArrayList<>();
       for (ServerProcess server : group.servers()) {
         monitors.add(group.serverAt(server.port));
-        monitors.get(monitors.size() - 1).call("MONITOR");
+        monitors.getLast().call("MONITOR");
       }
 
       assertThat(run(port, new StatusCommand()))

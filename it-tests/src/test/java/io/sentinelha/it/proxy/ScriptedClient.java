@@ -89,7 +89,7 @@ final class ScriptedClient implements AutoCloseable {
   /** Skips all replies, and returns {@link #CLOSED} or {@link #SILENT}. */
   String awaitEnd() {
     List<String> replies = receive(Integer.MAX_VALUE);
-    return replies.get(replies.size() - 1);
+    return replies.getLast();
   }
 
   static String shorten(String text) {

@@ -234,9 +234,11 @@ final class SecuredProxyTest {
   }
 
   private String call(ServerProcess to, String arguments) throws IOException {
-    String client =
-        "redis-cli --no-auth-warning --tls --cacert %1$s.crt --cert %1$s.crt --key %1$s.key -p %2$d ";
     return CheckedCommand.run(
-        directory, (client.formatted("localhost", to.port) + arguments).split(" "));
+        directory,
+        ("redis-cli --no-auth-warning --tls --cacert %1$s.crt --cert %1$s.crt --key %1$s.key -p %2$d "
+                    .formatted("localhost", to.port)
+                + arguments)
+            .split(" "));
   }
 }

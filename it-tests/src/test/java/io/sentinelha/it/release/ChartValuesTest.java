@@ -145,11 +145,14 @@ final class ChartValuesTest {
   @CsvSource({"1, '', 1", "1, cluster.min-voters 2, 2", "2, '', ''"})
   void onlyALoneSupervisorMayFailOverAlone(int count, String line, String voters)
       throws IOException {
-    String values =
-        "{replica: {enabled: false}, sentinel: {replicaCount: %d, configuration: '%s'}}";
 
     assertThat(
-            ("" + Chart.files(render(values.formatted(count, line))).get("sentinel.conf"))
+            (""
+                    + Chart.files(
+                            render(
+                                "{replica: {enabled: false}, sentinel: {replicaCount: %d, configuration: '%s'}}"
+                                    .formatted(count, line)))
+                        .get("sentinel.conf"))
                 .lines()
                 .filter(directive -> directive.startsWith("cluster.min-voters "))
                 .map(directive -> directive.split(" ")[1])
@@ -307,10 +310,15 @@ final class ChartValuesTest {
           """)
   void aMemoryLimitSetsMaxmemoryUnlessTheOperatorDoes(String limit, String line, String expected)
       throws IOException {
-    String values =
-        "{replica: {maxmemoryPercent: 50, resources: {limits: {memory: %s}}}, commonConfiguration: '%s'}";
 
-    assertThat(("" + Chart.files(render(values.formatted(limit, line))).get("redis.conf")).lines())
+    assertThat(
+            (""
+                    + Chart.files(
+                            render(
+                                "{replica: {maxmemoryPercent: 50, resources: {limits: {memory: %s}}}, commonConfiguration: '%s'}"
+                                    .formatted(limit, line)))
+                        .get("redis.conf"))
+                .lines())
         .filteredOn(directive -> directive.startsWith("maxmemory "))
         .containsExactly(expected);
   }

@@ -121,8 +121,6 @@ final class LookupServer implements AutoCloseable {
   }
 
   private static Optional<String> discovery(String path) {
-    String group = "{'name': '%1$s', 'versions': [{'groupVersion': '%1$s/v1', 'version': 'v1'}]}";
-    String resource = "{'name': '%s', 'kind': '%s', 'namespaced': true, 'verbs': ['get', 'list']}";
     return switch (path) {
       case "/version" -> Optional.of("{'major': '1', 'minor': '34', 'gitVersion': 'v1.34.0'}");
       case "/api" -> Optional.of("{'versions': ['v1']}");
@@ -130,7 +128,9 @@ final class LookupServer implements AutoCloseable {
           Optional.of(
               KINDS.keySet().stream()
                   .filter(prefix -> prefix.startsWith("/apis/"))
-                  .map(prefix -> group.formatted(prefix.split("/")[2]))
+                  .map(prefix ->
+                      "{'name': '%1$s', 'versions': [{'groupVersion': '%1$s/v1', 'version': 'v1'}]}"
+                          .formatted(prefix.split("/")[2]))
                   .collect(joining(",", "{'groups': [", "]}")));
       default ->
           Optional.ofNullable(KINDS.get(path))
@@ -138,7 +138,11 @@ final class LookupServer implements AutoCloseable {
                   "{'groupVersion': '%s', 'resources': %s}"
                       .formatted(
                           path.replaceFirst("/apis?/", ""),
-                          kinds.stream().map(k -> resource.formatted(plural(k), k)).toList()));
+                          kinds.stream()
+                              .map(k ->
+                                  "{'name': '%s', 'kind': '%s', 'namespaced': true, 'verbs': ['get', 'list']}"
+                                      .formatted(plural(k), k))
+                              .toList()));
     };
   }
 

@@ -180,7 +180,7 @@ public final class Machine implements AutoCloseable {
         command.addAll(List.of(line.substring(prefix.length()).split(" ", -1)));
       }
     }
-    return command;
+    return List.copyOf(command);
   }
 
   /** Sends SIGHUP, as {@code systemctl reload} does. */

@@ -304,12 +304,13 @@ final class SecuredMaintenanceTest {
     Machine original = group.master();
     Machine clone =
         group.machines().stream().filter(m -> !m.equals(original)).findFirst().orElseThrow();
-    String hook =
-        "%s hook start %s --node %s:6379 --config /etc/redis/redis.conf --profile /etc/sentinel-ha/hooks.profile";
 
     assertThatIOException()
         .isThrownBy(() ->
-            clone.run(hook.formatted(Product.launcher(), NAME, original.address()).split(" ")))
+            clone.run(
+                "%s hook start %s --node %s:6379 --config /etc/redis/redis.conf --profile /etc/sentinel-ha/hooks.profile"
+                    .formatted(Product.launcher(), NAME, original.address())
+                    .split(" ")))
         .withMessageContaining("is not this machine's address");
   }
 

@@ -45,7 +45,7 @@ public record ForkLog(List<Entry> entries) implements KnownForks {
     if (known.filter(entry -> entry.fork.offset() >= fork.offset()).isPresent()) {
       return this;
     }
-    long next = entries.isEmpty() ? 1 : entries.get(entries.size() - 1).sequence + 1;
+    long next = entries.isEmpty() ? 1 : entries.getLast().sequence + 1;
     return joinedWith(
         new ForkLog(List.of(new Entry(known.map(Entry::sequence).orElse(next), fork))));
   }

@@ -86,7 +86,7 @@ public record ReceivedLog(
   }
 
   private Position latest() {
-    return histories.get(histories.size() - 1);
+    return histories.getLast();
   }
 
   /** Whether the other has the same replication IDs, so that it need not be saved. */

@@ -24,9 +24,7 @@ public record StandbyData(List<Position> histories, long floor, OptionalLong age
   }
 
   public Optional<Position> latest() {
-    return histories.isEmpty()
-        ? Optional.empty()
-        : Optional.of(histories.get(histories.size() - 1));
+    return histories.isEmpty() ? Optional.empty() : Optional.of(histories.getLast());
   }
 
   public StandbyData agedBy(long millis) {

@@ -21,7 +21,7 @@ public record View(long era, Term term, long version, List<ReplicaSet> sets) {
   }
 
   public ReplicaSet newestSet() {
-    return sets.get(sets.size() - 1);
+    return sets.getLast();
   }
 
   /** Whether the server with this id is in one of the sets. */

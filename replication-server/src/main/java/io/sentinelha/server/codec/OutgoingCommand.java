@@ -26,6 +26,8 @@ public record OutgoingCommand(List<Slice> arguments) {
     return new OutgoingCommand(arguments);
   }
 
+  @SuppressWarnings(
+      "IfChainToSwitch") // A pattern switch is linked on first use, while clients wait.
   private static void add(List<Slice> arguments, Object part) {
     if (part instanceof Slice slice) {
       arguments.add(slice);

@@ -69,8 +69,8 @@ record ServerConfigRewriter(Path file, boolean includesRole) implements ConfigSt
         after.add(next);
       }
     }
-    while (!after.isEmpty() && after.get(after.size() - 1).isBlank()) {
-      after.remove(after.size() - 1);
+    while (!after.isEmpty() && after.getLast().isBlank()) {
+      after.removeLast();
     }
     wanted.keySet().removeIf(setting -> !seen.contains(setting) && setting.isDefault());
     List<String> missing = wanted.values().stream().flatMap(Deque::stream).toList();

@@ -31,7 +31,7 @@ final class EvictionPool {
 
   /** Removes and returns the best candidate; null if there is none. */
   @Nullable Candidate pollBest() {
-    return candidates.isEmpty() ? null : candidates.remove(candidates.size() - 1);
+    return candidates.isEmpty() ? null : candidates.removeLast();
   }
 
   void clear() {

@@ -194,6 +194,7 @@ public final class KeyLifecycle {
    * Stores an item under the key last passed to {@link Database#find}. {@code old} may be the same
    * object, modified in place.
    */
+  @SuppressWarnings("ReferenceEquality") // An item that was changed in place is put again.
   public void put(Database db, @Nullable Object old, Object item) {
     boolean mayBeLarge = old != item && item instanceof HeapEntry;
     executor.commit(mayBeLarge ? Items.memory(item) - (old == null ? 0 : Items.memory(old)) : 0);

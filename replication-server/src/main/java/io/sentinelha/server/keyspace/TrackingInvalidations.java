@@ -177,7 +177,7 @@ public final class TrackingInvalidations implements CommandObserver {
 
   private void enqueue(ServerClient client, Bytes key, @Nullable ServerClient writer) {
     if (!client.equals(writer) || !TrackingOptions.of(client).noLoop()) {
-      pending.computeIfAbsent(client, unused -> new LinkedHashSet<>()).add(key);
+      pending.computeIfAbsent(client, _ -> new LinkedHashSet<>()).add(key);
     }
   }
 

@@ -191,6 +191,7 @@ public final class LuaState {
             + (left.equals(right) ? "two " + left + " values" : left + " with " + right));
   }
 
+  @SuppressWarnings("ReferenceEquality") // Lua compares functions by identity.
   private Object common(Object a, Object b, String name) {
     Object handler = metamethod(a, name);
     return handler == metamethod(b, name) ? handler : NIL;

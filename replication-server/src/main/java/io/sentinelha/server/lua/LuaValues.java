@@ -8,15 +8,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LuaValues {
 
-  private enum Marker {
+  /** The values that have only an identity. */
+  public enum Marker {
     NIL,
     NULL
   }
 
-  public static final Object NIL = Marker.NIL;
+  public static final Marker NIL = Marker.NIL;
 
   /** JSON's null, the only userdata. */
-  public static final Object NULL = Marker.NULL;
+  public static final Marker NULL = Marker.NULL;
 
   static final Object[] NONE = {};
 

@@ -31,8 +31,8 @@ record Operators(Expression left, Expression right, int line) {
     Operators of = new Operators(operand, new Expression.Constant(0.0), line);
     return switch (symbol) {
       case "not" -> frame -> !LuaValues.isTrue(operand.value(frame));
-      case "-" -> of.arithmetic("__unm", (a, unused) -> -a);
-      default -> of.strict((lua, a, unused) -> of.length(a));
+      case "-" -> of.arithmetic("__unm", (a, _) -> -a);
+      default -> of.strict((lua, a, _) -> of.length(a));
     };
   }
 

@@ -93,7 +93,7 @@ final class AofRewriter {
       last = files.nextIncrement();
       manifest = manifest.withIncrement(last);
     } else {
-      last = increments.get(increments.size() - 1);
+      last = increments.getLast();
     }
     IncrementalAofFile file = new IncrementalAofFile(files.path(last.name()));
     if (manifest.equals(files.manifest())) {

@@ -100,7 +100,7 @@ final class DataFileLoader {
   }
 
   void whenLoaded(Runnable task) {
-    var unused = loaded.thenRun(task);
+    var _ = loaded.thenRun(task);
   }
 
   boolean isLoading() {

@@ -30,6 +30,7 @@ final class RdbStringBuffer {
   }
 
   /** Makes a string item of the content. A long string is not copied. */
+  @SuppressWarnings("ReferenceEquality") // The reused array must not escape.
   Object toItem(RdbStringBuffer key, long expireAt, IntFunction<byte[]> records) {
     return array == reused
         ? Items.string(key.array, 0, key.length, array, 0, length, expireAt, false, records)
@@ -37,6 +38,7 @@ final class RdbStringBuffer {
   }
 
   /** The content in an array of its length. A long string is not copied. */
+  @SuppressWarnings("ReferenceEquality") // The reused array must not escape.
   byte[] toArray(IntFunction<byte[]> arrays) {
     if (array != reused) {
       return array;

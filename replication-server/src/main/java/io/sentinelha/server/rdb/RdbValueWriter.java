@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 record RdbValueWriter(RdbOutput out, RdbVersion version) {
 
   /** Writes an item's type, key and value. The key is null for a DUMP payload, which has none. */
+  @SuppressWarnings(
+      "IfChainToSwitch") // A pattern switch is linked on first use, while clients wait.
   void write(Object item, @Nullable Slice key) throws IOException {
     if (Items.isString(item)) {
       begin(RdbTypes.STRING, key).string(Items.text(item));

@@ -10,6 +10,7 @@ import io.sentinelha.server.lua.LuaError;
 import io.sentinelha.server.lua.LuaFunction;
 import io.sentinelha.server.lua.LuaState;
 import io.sentinelha.server.lua.LuaValues;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
@@ -143,7 +144,7 @@ public final class ScriptCommands {
           .map(ScriptCommands::flag)
           .forEach(flags::add);
     }
-    return flags;
+    return Collections.unmodifiableSet(flags);
   }
 
   private static CompiledScript.Flag flag(String word) {

@@ -93,7 +93,7 @@ final class ScriptTransport extends NullTransport {
     ScriptHeapGuard.reserve(64L * size);
     if (type == '*') {
       Object[] items = new Object[size];
-      Arrays.setAll(items, unused -> value());
+      Arrays.setAll(items, _ -> value());
       return new LuaTable(items);
     }
     LuaTable members = new LuaTable();

@@ -52,7 +52,7 @@ final class BlockedClientsTest {
   private static List<Step> steps(List<String> wait, List<String> event) {
     List<Step> steps = new ArrayList<>();
     commands(wait).forEach(command -> steps.add(new Step(0, command)));
-    Step last = steps.remove(steps.size() - 1);
+    Step last = steps.removeLast();
     steps.add(new Step(1, last.words()));
     commands(event).forEach(command -> steps.add(new Step(0, command)));
     steps.add(new Step(2, List.of("unblock")));
@@ -65,7 +65,7 @@ final class BlockedClientsTest {
       if (word.equals(";")) {
         commands.add(new ArrayList<>());
       } else {
-        commands.get(commands.size() - 1).add(word);
+        commands.getLast().add(word);
       }
     }
     return commands;

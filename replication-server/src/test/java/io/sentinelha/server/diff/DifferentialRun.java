@@ -142,7 +142,7 @@ final class DifferentialRun {
       Optional<SequenceComparison.Difference> found = duel.run(steps, resp3);
       if (found.isPresent()) {
         failures.add(explain(duel, next, steps, resp3, found.get()));
-        System.out.println(failures.get(failures.size() - 1));
+        System.out.println(failures.getLast());
       }
       done += (mode == Mode.DIRECT ? VersionNeutralSteps.of(reference, steps) : steps).size();
       if ((next - seed) % 250 == 249) {

@@ -77,7 +77,7 @@ final class Grammar {
       if (word.equals("|")) {
         choices.add(new ArrayList<>());
       } else {
-        choices.get(choices.size() - 1).add(node(word, words));
+        choices.getLast().add(node(word, words));
       }
     }
     return (values, into) ->
@@ -87,27 +87,22 @@ final class Grammar {
   }
 
   private static Node node(String word, Iterator<String> words) {
-    switch (word) {
-      case "(" -> {
-        return sequence(words, ")");
-      }
+    return switch (word) {
+      case "(" -> sequence(words, ")");
       case "[" -> {
         Node inner = sequence(words, "]");
-        return (values, into) -> {
+        yield (values, into) -> {
           if (values.random().nextInt(3) == 0) {
             inner.expand(values, into);
           }
         };
       }
-      case "{" -> {
-        return repeated(words);
-      }
-      default -> {
-        return word.startsWith("<") && word.endsWith(">")
-            ? (values, into) -> values.word(word.substring(1, word.length() - 1), into)
-            : (values, into) -> into.add(word);
-      }
-    }
+      case "{" -> repeated(words);
+      default ->
+          word.startsWith("<") && word.endsWith(">")
+              ? (values, into) -> values.word(word.substring(1, word.length() - 1), into)
+              : (values, into) -> into.add(word);
+    };
   }
 
   private static Node repeated(Iterator<String> words) {

@@ -106,7 +106,7 @@ final class SequenceGenerator {
       if (word.equals(";")) {
         commands.add(new ArrayList<>());
       } else {
-        commands.get(commands.size() - 1).add(word);
+        commands.getLast().add(word);
       }
     }
     return commands;

@@ -31,7 +31,7 @@ final class VersionNeutralSteps {
         neutral.addAll(removalAfterNumericSort(step));
       }
     }
-    return neutral;
+    return List.copyOf(neutral);
   }
 
   /** Leaves out what the newer servers get wrong, also when they are masters. */

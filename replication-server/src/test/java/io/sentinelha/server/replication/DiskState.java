@@ -79,7 +79,7 @@ final class DiskState {
     if (path.equals(ROOT)) {
       return ROOT_INODE;
     }
-    Inode inode = names.computeIfAbsent(path, unused -> new Inode(contents.size(), isDirectory));
+    Inode inode = names.computeIfAbsent(path, _ -> new Inode(contents.size(), isDirectory));
     contents.putIfAbsent(inode, "");
     return inode;
   }

@@ -74,8 +74,10 @@ final class PromisedFetchTest extends ManagedGroupFixture {
 
     ViewChange change = group.promise(a, b, c);
 
-    String repeated = "REPLICATION FETCH %d 127.0.0.1 %d 1 %s";
-    assertThat(c.line(repeated.formatted(group.epoch() - 1, b.port(), unreachable.history())))
+    assertThat(
+            c.line(
+                "REPLICATION FETCH %d 127.0.0.1 %d 1 %s"
+                    .formatted(group.epoch() - 1, b.port(), unreachable.history())))
         .startsWith("-ERR");
     group.lead(change, a, c);
     assertConfirms(a);

@@ -162,7 +162,7 @@ public final class Acl implements AccessControl {
       }
     }
     if (!names.isEmpty()) {
-      log(client, AclDenial.Kind.TLS_CERT, "", names.get(names.size() - 1));
+      log(client, AclDenial.Kind.TLS_CERT, "", names.getLast());
     }
   }
 

@@ -56,6 +56,6 @@ public final class AclValidator {
    * @throws IllegalArgumentException with the message that the server would give at startup
    */
   public void read(Path file) {
-    var unused = AclFileParser.read(rules, AclFile.read(file), file.toString());
+    var _ = AclFileParser.read(rules, AclFile.read(file), file.toString());
   }
 }

@@ -123,7 +123,7 @@ public final class ClientTracking {
     if (broken) {
       flags.add("broken_redirect");
     }
-    return flags;
+    return List.copyOf(flags);
   }
 
   private void track() {

@@ -75,8 +75,11 @@ public final class BoundedFiles {
   }
 
   private static IOException tooLarge(String name, int limit, String remedy) {
-    String reason = "it is larger than %d MiB: check that this is the right file%s";
-    return new FileSystemException(name, null, reason.formatted(limit >> 20, remedy));
+    return new FileSystemException(
+        name,
+        null,
+        "it is larger than %d MiB: check that this is the right file%s"
+            .formatted(limit >> 20, remedy));
   }
 
   private static String decode(byte[] content, String name) throws IOException {

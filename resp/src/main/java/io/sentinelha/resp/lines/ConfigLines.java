@@ -70,8 +70,8 @@ public final class ConfigLines {
       chunk = chunk.length < BUFFER_BYTES ? new byte[0] : in.readNBytes(BUFFER_BYTES);
     }
     endLine();
-    if (lines.get(lines.size() - 1).isEmpty()) {
-      lines.remove(lines.size() - 1); // The final line feed does not start a line.
+    if (lines.getLast().isEmpty()) {
+      lines.removeLast(); // The final line feed does not start a line.
     }
     return lines;
   }

@@ -53,7 +53,7 @@ public final class IncludeGlob {
       }
     }
     matches.sort(null);
-    return matches;
+    return List.copyOf(matches);
   }
 
   /** An unreadable directory has no matches, as in {@code glob}. */

@@ -73,7 +73,7 @@ public record CertificateAndKey(PrivateKey key, List<X509Certificate> chain) {
   CertificateAndKey withIntermediates(List<X509Certificate> authorities) {
     List<X509Certificate> all = new ArrayList<>(chain);
     while (true) {
-      X509Certificate last = all.get(all.size() - 1);
+      X509Certificate last = all.getLast();
       List<X509Certificate> issuers =
           authorities.stream().filter(ca -> isIssuer(ca, last) && isValidNow(ca)).toList();
       if (issuers.isEmpty()

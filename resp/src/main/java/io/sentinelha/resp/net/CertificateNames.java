@@ -52,7 +52,7 @@ public final class CertificateNames {
           names.add(name);
         }
       }
-      return names;
+      return List.copyOf(names);
     } catch (NamingException e) {
       return List.of();
     }

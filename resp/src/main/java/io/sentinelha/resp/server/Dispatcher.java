@@ -45,6 +45,7 @@ public class Dispatcher {
     observers[observers.length - 1] = observer;
   }
 
+  @SuppressWarnings("ReferenceEquality") // Only this registration ends.
   public final void removeObserver(CommandObserver observer) {
     observers = Arrays.stream(observers).filter(o -> o != observer).toArray(CommandObserver[]::new);
   }

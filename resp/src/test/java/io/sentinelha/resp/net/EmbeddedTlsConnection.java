@@ -27,7 +27,7 @@ final class EmbeddedTlsConnection implements AutoCloseable {
     client.pipeline().addLast(outgoing, new IgnoreFailures());
     exchange();
     // BoringSSL sends its tickets with the first reply.
-    var unused = server.writeAndFlush(Unpooled.wrappedBuffer(new byte[1]));
+    var _ = server.writeAndFlush(Unpooled.wrappedBuffer(new byte[1]));
     exchange();
   }
 

@@ -169,7 +169,7 @@ final class BackupFile implements AutoCloseable {
         }
       }
 
-      /** GZIPInputStream looks for a further member only if this is positive. */
+      /* GZIPInputStream looks for a further member only if this is positive. */
       @Override
       public int available() {
         return (int) Math.min(Integer.MAX_VALUE, size - offset);

@@ -248,7 +248,7 @@ final class LargeKeyTransfer {
         replies.add(master.receive(MasterWatchdog.NO_TIMEOUT));
       }
       ErrorReplyException.throwFirst(replies);
-      return RespClient.elements(replies.get(replies.size() - 1));
+      return RespClient.elements(replies.getLast());
     } finally {
       connection.release();
     }

@@ -164,7 +164,7 @@ final class RestoreSession {
       boolean needsAllReplies = isLarge || key.database() != database;
       boolean isFull = bytes >= scope.sizes().batchBytes() || keys.size() == BATCH_KEYS;
       if (!keys.isEmpty() && (isFull || needsAllReplies)) {
-        Batch sent = finish(keys, keys.get(keys.size() - 1).end());
+        Batch sent = finish(keys, keys.getLast().end());
         reached = receive(unanswered, reached);
         unanswered = sent;
         keys = new ArrayList<>();

@@ -72,7 +72,7 @@ public final class Durations {
   }
 
   /** A converter of an option whose label does not name the unit of a bare number. */
-  private interface WithUnit {
+  interface WithUnit {
     default long millis() {
       return MILLISECOND;
     }

@@ -81,7 +81,7 @@ final class Profile {
       throw new IllegalArgumentException(place + "tls must be yes or no");
     }
     if (name.equals("supervisors")) {
-      var unused = SupervisorAddresses.parseList(place + name, value);
+      var _ = SupervisorAddresses.parseList(place + name, value);
     }
     ConfigLint.inValue(value).ifPresent(warning -> warnings.add(place + name + " " + warning));
     // The files lie beside the profile itself, not beside a link to it.

@@ -32,7 +32,7 @@ final class ClusterStatusCommand extends ClientCommand {
       Map<String, Object> document = ResultPrinter.document("ClusterStatus");
       document.putAll(status);
       document.computeIfPresent(
-          "stopped_for", (field, unused) -> SupervisorReply.pairs(list(status, field)));
+          "stopped_for", (field, _) -> SupervisorReply.pairs(list(status, field)));
       ResultPrinter.json(out, document);
       return 0;
     }

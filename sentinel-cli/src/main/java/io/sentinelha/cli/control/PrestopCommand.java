@@ -10,6 +10,7 @@ import io.sentinelha.cli.client.SupervisorClient;
 import io.sentinelha.cli.client.SupervisorStatus;
 import io.sentinelha.core.engine.TextValidator;
 import java.io.PrintWriter;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -127,7 +128,7 @@ public final class PrestopCommand extends ClientCommand {
         named.in(group).ifPresent(address -> addresses.put(group.name(), address));
       }
     }
-    return addresses;
+    return Collections.unmodifiableMap(addresses);
   }
 
   /** Why the node's verdict does not pass, after waiting for it. */

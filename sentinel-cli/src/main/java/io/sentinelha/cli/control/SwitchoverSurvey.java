@@ -16,6 +16,7 @@ import io.sentinelha.core.status.Precheck;
 import io.sentinelha.core.status.Remedy;
 import io.sentinelha.core.status.health.SwitchoverObjections;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -58,7 +59,7 @@ record SwitchoverSurvey(GroupStatus group, List<Precheck.Item> checks, Set<Endpo
         }
       }
     }
-    return eligible;
+    return Collections.unmodifiableSet(eligible);
   }
 
   /** Returns the facts, with each remedy rewritten to work from this machine. */

@@ -112,7 +112,7 @@ public final class ProxyCommand implements Callable<Integer> {
       log.info("Sentinel HA {} proxy, PID: {}", Version.text(), ProcessHandle.current().pid());
       SystemdNotifier systemd = SystemdNotifier.of(Supervision.AUTO);
       var listening = proxy.listening();
-      var unused = listening.whenComplete((open, failure) -> signals.add(Signal.LISTENING));
+      var _ = listening.whenComplete((open, failure) -> signals.add(Signal.LISTENING));
       CompletableFuture.delayedExecutor(START_SECONDS, TimeUnit.SECONDS)
           .execute(() -> signals.add(Signal.STILL_WAITING));
       for (Signal signal; (signal = signals.poll(1, TimeUnit.SECONDS)) != Signal.STOP; ) {

@@ -50,7 +50,7 @@ final class DemoTimeline implements AutoCloseable {
   @Override
   public void close() {
     for (RedisClient client : clients) {
-      var unused = client.shutdownAsync(0, 200, TimeUnit.MILLISECONDS);
+      var _ = client.shutdownAsync(0, 200, TimeUnit.MILLISECONDS);
     }
   }
 }

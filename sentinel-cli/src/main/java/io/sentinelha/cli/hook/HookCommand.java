@@ -214,7 +214,7 @@ public final class HookCommand {
 
     private String asMaster(SupervisorPoll.Result result, DataFiles files) {
       List<String> answer = result.tally().answer();
-      if (answer.get(answer.size() - 1).equals("stopped")) {
+      if (answer.getLast().equals("stopped")) {
         try {
           files.saveStop(config);
         } catch (IOException e) {

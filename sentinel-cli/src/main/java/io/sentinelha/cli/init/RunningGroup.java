@@ -114,7 +114,7 @@ record RunningGroup(GroupPlan plan, GroupDirectory directory) {
       master.call("SUBSCRIBE", HelloMessage.CHANNEL);
       for (Poll poll = Poll.every(Duration.ZERO).atMost(TIMEOUT); !poll.isOver(); ) {
         List<RespValue> message = RespClient.elements(master.receive((int) TIMEOUT.toMillis()));
-        if (saved.agreesWith(RespClient.text(message.get(message.size() - 1)))) {
+        if (saved.agreesWith(RespClient.text(message.getLast()))) {
           return;
         }
         hasHeardOthers = true;

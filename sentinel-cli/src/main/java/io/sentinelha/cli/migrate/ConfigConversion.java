@@ -46,10 +46,6 @@ final class ConfigConversion {
           "unixsocketgroup");
 
   private static final String ACL_FILE = "aclfile";
-  private static final String GUARD_REMAINS =
-      "the write guard of '%s' stays set, so its master refuses writes while it has no replica."
-          + " To remove it after the last machine, run CONFIG SET min-replicas-to-write 0 and"
-          + " CONFIG REWRITE on each data node";
 
   private final SentinelService target;
   private final ServiceUser user;
@@ -83,7 +79,13 @@ final class ConfigConversion {
     if (target.isRedis()) {
       source.config().state().primaries().stream()
           .filter(master -> master.settings().enforcedGuard().isOn())
-          .forEach(master -> notes.add(GUARD_REMAINS.formatted(master.name())));
+          .forEach(master ->
+              notes.add(
+                  "the write guard of '"
+                      + master.name()
+                      + "' stays set, so its master refuses writes while it has no replica."
+                      + " To remove it after the last machine, run CONFIG SET min-replicas-to-write 0 and"
+                      + " CONFIG REWRITE on each data node"));
     } else {
       notes.add("the log is in the journal: journalctl -u " + target.unit());
       source

@@ -21,7 +21,7 @@ record SharedFinding(List<DiagnosticFinding> all) {
       Finding finding = problem.finding();
       List<Object> key =
           List.of(problem.master().isEmpty(), finding.severity(), finding.code(), finding.text());
-      equal.computeIfAbsent(key, unused -> new ArrayList<>()).add(problem);
+      equal.computeIfAbsent(key, _ -> new ArrayList<>()).add(problem);
     }
     return equal.values().stream().map(SharedFinding::new).toList();
   }

@@ -97,7 +97,7 @@ public abstract class GroupChangeCommand extends ClientCommand {
 
   @Override
   public Integer call() {
-    var unused = master.get();
+    var _ = master.get();
     parse();
     try (DataGroup group = connect()) {
       group.nodes().forEach(n -> report.record(n.address(), ChangeReport.Result.UNCHANGED, ""));

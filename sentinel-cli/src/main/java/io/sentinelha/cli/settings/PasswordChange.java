@@ -147,7 +147,7 @@ final class PasswordChange {
   boolean isNewestPassword() {
     return withPasswords().stream()
         .map(holder -> List.copyOf(holder.rules().hashes()))
-        .allMatch(hashes -> hashes.get(hashes.size() - 1).equals(hash()));
+        .allMatch(hashes -> hashes.getLast().equals(hash()));
   }
 
   Set<String> oldHashes(Class<? extends GroupMember> kind) {

@@ -116,7 +116,7 @@ final class FollowCommand extends ClientCommand {
     GroupChangeCommand command = copy.command().get();
     prepare(command, arguments);
     try {
-      var unused = command.call();
+      var _ = command.call();
     } catch (CommandFailedException e) {
       warn(copy.subject() + " was not copied: " + e.text());
     }

@@ -18,19 +18,20 @@ final class SwitchoverSurveyTest {
   private static final Endpoint BEHIND = new Endpoint("behind", 1);
   private static final Endpoint CURRENT = new Endpoint("current", 1);
 
-  private static final String STATUS =
-      """
-      {"name": "m", "address": "master:1", "settings": {"zone-policy": "none"},
-       "findings": [{"code": "replica-behind", "subject": "behind:1", "text": "stalled", "remedy": "wait"}],
-       "nodes": [
-        {"address": "master:1", "zone": "a", "state": "ok", "priority": 100, "lagBytes": null},
-        {"address": "behind:1", "zone": "b", "state": "ok", "priority": 1, "lagBytes": 900},
-        {"address": "current:1", "zone": "%s", "state": "ok", "priority": 100, "lagBytes": 0}]}
-      """;
-
   private static SwitchoverPlan plan(String zoneOfCurrent, String arguments) {
     GroupStatus group =
-        JsonReplies.read(STATUS.formatted(zoneOfCurrent), GroupStatus.class, "the supervisor");
+        JsonReplies.read(
+            """
+            {"name": "m", "address": "master:1", "settings": {"zone-policy": "none"},
+             "findings": [{"code": "replica-behind", "subject": "behind:1", "text": "stalled", "remedy": "wait"}],
+             "nodes": [
+              {"address": "master:1", "zone": "a", "state": "ok", "priority": 100, "lagBytes": null},
+              {"address": "behind:1", "zone": "b", "state": "ok", "priority": 1, "lagBytes": 900},
+              {"address": "current:1", "zone": "%s", "state": "ok", "priority": 100, "lagBytes": 0}]}
+            """
+                .formatted(zoneOfCurrent),
+            GroupStatus.class,
+            "the supervisor");
     SwitchoverCommand command = new SwitchoverCommand();
     new CommandLine(command).parseArgs(arguments.split(" "));
     return SwitchoverPlan.of(

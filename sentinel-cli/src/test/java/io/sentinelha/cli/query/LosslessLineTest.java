@@ -14,12 +14,14 @@ final class LosslessLineTest {
       report("lossless", "unverified", "lossless-unverified", "A");
 
   private static GroupStatus report(String level, String state, String code, String subject) {
-    String json =
+    return JsonReplies.read(
         """
         {"voters": 2, "settings": {"write-safety": "%s"}, "health": {"lossless": "%s"},
          "findings": [{"code": "%s", "subject": "%s", "text": "the cause"}]}
-        """;
-    return JsonReplies.read(json.formatted(level, state, code, subject), GroupStatus.class, "test");
+        """
+            .formatted(level, state, code, subject),
+        GroupStatus.class,
+        "test");
   }
 
   private static String lineWith(GroupStatus other) {

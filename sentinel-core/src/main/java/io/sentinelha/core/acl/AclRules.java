@@ -78,7 +78,7 @@ public final class AclRules {
   public static List<String> joinSelectors(List<String> tokens) {
     List<String> joined = new ArrayList<>();
     for (String token : tokens) {
-      String last = joined.isEmpty() ? "" : joined.get(joined.size() - 1);
+      String last = joined.isEmpty() ? "" : joined.getLast();
       if (last.startsWith("(") && !last.endsWith(")")) {
         joined.set(joined.size() - 1, last + " " + token);
       } else {

@@ -98,7 +98,7 @@ final class BusConnection extends SimpleChannelInboundHandler<ByteBuf> {
   /** Closes after flushing, or after a timeout; the future completes when it is closed. */
   ChannelFuture closeGracefully() {
     ChannelHandlerContext here = context();
-    var unused =
+    var _ =
         here.executor().schedule(() -> here.close(), CLOSE_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
     here.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
     return here.channel().closeFuture();

@@ -122,13 +122,13 @@ final class BusPeer implements BusConnection.Owner {
   @Override
   public void established(BusConnection connection) {
     if (isOver) {
-      var unused = connection.closeGracefully();
+      var _ = connection.closeGracefully();
       return;
     }
     lastError = "";
     connections.addFirst(connection);
     if (connections.size() > MAX_CONNECTIONS) {
-      var unused = connections.removeLast().closeGracefully();
+      var _ = connections.removeLast().closeGracefully();
     }
     writable();
   }

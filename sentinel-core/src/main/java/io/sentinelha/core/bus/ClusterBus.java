@@ -199,7 +199,7 @@ public final class ClusterBus implements AutoCloseable {
         .syncUninterruptibly()
         .getNow()
         .forEach(ChannelFuture::awaitUninterruptibly);
-    var unused = context.group().shutdownGracefully(0, CLOSE_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+    var _ = context.group().shutdownGracefully(0, CLOSE_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
     context.group().terminationFuture().awaitUninterruptibly(2 * CLOSE_TIMEOUT_MILLIS);
   }
 }

@@ -183,7 +183,7 @@ final class PortMapper implements AutoCloseable {
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-      entries.values().removeIf(entry -> entry.channel == context.channel());
+      entries.values().removeIf(entry -> context.channel().equals(entry.channel));
     }
   }
 }

@@ -22,6 +22,7 @@ import io.sentinelha.resp.ReplyBuffer;
 import io.sentinelha.resp.server.CommandCall;
 import io.sentinelha.resp.server.DeferredReply;
 import io.sentinelha.resp.server.PipelinedReply;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -59,19 +60,15 @@ record ManagementCommands(Supplier<SupervisorView> view, EngineGateway engine, P
   }
 
   private static void write(ReplyBuffer reply, EngineReply answer) {
-    if (answer instanceof EngineReply.Done) {
-      reply.ok();
-    } else if (answer instanceof EngineReply.Refused refused) {
-      reply.error(ByteText.toBytes(refused.text()));
-    } else if (answer instanceof EngineReply.Count count) {
-      reply.integer(count.value());
-    } else if (answer instanceof EngineReply.OkWithMessage told) {
-      reply.simple(told.text());
-    } else if (answer instanceof EngineReply.DownState state) {
-      reply.array(3).integer(state.down() ? 1 : 0);
-      reply.bulk(state.leader()).integer(state.leaderEpoch());
-    } else {
-      throw new AssertionError("no RESP encoding for " + answer);
+    switch (answer) {
+      case EngineReply.Done _ -> reply.ok();
+      case EngineReply.Refused refused -> reply.error(ByteText.toBytes(refused.text()));
+      case EngineReply.Count count -> reply.integer(count.value());
+      case EngineReply.OkWithMessage told -> reply.simple(told.text());
+      case EngineReply.DownState state -> {
+        reply.array(3).integer(state.down() ? 1 : 0);
+        reply.bulk(state.leader()).integer(state.leaderEpoch());
+      }
     }
   }
 
@@ -242,7 +239,7 @@ record ManagementCommands(Supplier<SupervisorView> view, EngineGateway engine, P
       reason = request.text(next + 1);
       next += 2;
     }
-    long longest = TimeUnit.MILLISECONDS.toSeconds(FailoverPauses.MAX_PAUSE_MILLIS);
+    long longest = Duration.ofMillis(FailoverPauses.MAX_PAUSE_MILLIS).toSeconds();
     long stamp = stamp(request, next, "PAUSE <name> [<seconds>] [REASON <text>]");
     if (seconds < 1 || seconds > longest) {
       throw CommandError.of("ERR A pause lasts 1 to " + longest + " seconds");

@@ -20,9 +20,9 @@ record CommandLineDirectives(List<String> lines, boolean readsStdin) {
     if (first) {
       options.remove(0);
     }
-    boolean last = !options.isEmpty() && options.get(options.size() - 1).equals("-");
+    boolean last = !options.isEmpty() && options.getLast().equals("-");
     if (last) {
-      options.remove(options.size() - 1);
+      options.removeLast();
     }
     List<CommandLineOption> parsed =
         CommandLineOption.parse(options, Set.of("--save", "--sentinel"));

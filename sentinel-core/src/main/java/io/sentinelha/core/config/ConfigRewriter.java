@@ -178,7 +178,7 @@ final class ConfigRewriter {
         setUsers(old, wanted);
       }
     } else if (!old.isEmpty()) {
-      set(old.get(old.size() - 1), wanted.get(0)); // The last one counts.
+      set(old.getLast(), wanted.get(0)); // The last one counts.
     } else if ((input.isComplete() || !isOwn(name)) && !StateFileDiff.isDefault(name, wanted)) {
       appended.add(StateLines.text(name, wanted.get(0)));
     }
@@ -230,7 +230,7 @@ final class ConfigRewriter {
 
   /** Adds a line, collapsing consecutive empty lines. */
   private static void add(List<String> lines, String line) {
-    boolean afterEmpty = !lines.isEmpty() && lines.get(lines.size() - 1).isEmpty();
+    boolean afterEmpty = !lines.isEmpty() && lines.getLast().isEmpty();
     if (!line.isEmpty() || !afterEmpty) {
       lines.add(line);
     }

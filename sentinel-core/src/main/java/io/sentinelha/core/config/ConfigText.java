@@ -57,7 +57,7 @@ public final class ConfigText {
     }
 
     public String last() {
-      return words.get(words.size() - 1);
+      return words.getLast();
     }
 
     public Line withLast(String word) {
@@ -129,8 +129,8 @@ public final class ConfigText {
   /** Without the ID, the epochs and the discovered nodes. */
   public ConfigText withoutState() {
     List<String> left = new ArrayList<>(without(STATE).lines);
-    if (!left.isEmpty() && left.get(left.size() - 1).equals(ConfigRewriter.SIGNATURE)) {
-      left.remove(left.size() - 1);
+    if (!left.isEmpty() && left.getLast().equals(ConfigRewriter.SIGNATURE)) {
+      left.removeLast();
     }
     return new ConfigText(left);
   }

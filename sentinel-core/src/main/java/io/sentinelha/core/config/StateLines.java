@@ -113,7 +113,7 @@ final class StateLines {
       return "";
     }
     return switch (directive.name()) {
-      case "known-sentinel" -> arguments.get(arguments.size() - 1);
+      case "known-sentinel" -> arguments.getLast();
       case "known-address" -> arguments.get(0);
       case "rename-command" -> arguments.get(0).toUpperCase(Locale.ROOT);
       default ->

@@ -34,25 +34,15 @@ public interface NodeFinder extends AutoCloseable {
 
   /** Creates the configured finder. A multicast finder answers other nodes from now on. */
   static NodeFinder of(ClusterSettings settings) {
-    Discovery where = settings.discovery();
-    if (where instanceof Discovery.Manual) {
-      return List::of;
-    }
-    if (where instanceof Discovery.Static list) {
-      return () -> list.seeds().stream().distinct().sorted().toList();
-    }
-    if (where instanceof Discovery.Multicast group) {
-      return new MulticastFinder(settings, group, MulticastFinder.Timing.DEFAULT);
-    }
-    if (where instanceof Discovery.Dns dns) {
-      return new DnsFinder(dns, DnsFinder.SYSTEM);
-    }
-    if (where instanceof Discovery.Etcd etcd) {
-      return new EtcdFinder(settings, etcd, EtcdFinder.TIMEOUT);
-    }
-    if (where instanceof Discovery.Kubernetes kubernetes) {
-      return new KubernetesFinder(settings.self(), kubernetes, KubernetesFinder.TIMEOUT);
-    }
-    throw new AssertionError("no finder for " + where);
+    return switch (settings.discovery()) {
+      case Discovery.Manual _ -> List::of;
+      case Discovery.Static list -> () -> list.seeds().stream().distinct().sorted().toList();
+      case Discovery.Multicast group ->
+          new MulticastFinder(settings, group, MulticastFinder.Timing.DEFAULT);
+      case Discovery.Dns dns -> new DnsFinder(dns, DnsFinder.SYSTEM);
+      case Discovery.Etcd etcd -> new EtcdFinder(settings, etcd, EtcdFinder.TIMEOUT);
+      case Discovery.Kubernetes kubernetes ->
+          new KubernetesFinder(settings.self(), kubernetes, KubernetesFinder.TIMEOUT);
+    };
   }
 }

@@ -211,19 +211,18 @@ final class SimulatedNode implements SimulatedParty {
 
   /** Returns false unless it is a request of the lossless protocol. */
   private boolean applyProtocolRequest(LinkRequest request) {
-    if (request instanceof LinkRequest.FenceReplica fence) {
-      fencedIn = fence.fenced() ? fence.epoch() : 0;
-    } else if (request instanceof LinkRequest.Demote demote) {
-      demotedFor = Optional.of(demote.master());
-      fencedIn = demote.epoch();
-    } else if (request instanceof LinkRequest.FetchStream fetch) {
-      fetched = Optional.of(fetch);
-    } else if (request instanceof LinkRequest.Promise promise) {
-      promised = Optional.of(promise.term());
-    } else if (request instanceof LinkRequest.Lead) {
-      leading = true;
-    } else {
-      return false;
+    switch (request) {
+      case LinkRequest.FenceReplica fence -> fencedIn = fence.fenced() ? fence.epoch() : 0;
+      case LinkRequest.Demote demote -> {
+        demotedFor = Optional.of(demote.master());
+        fencedIn = demote.epoch();
+      }
+      case LinkRequest.FetchStream fetch -> fetched = Optional.of(fetch);
+      case LinkRequest.Promise promise -> promised = Optional.of(promise.term());
+      case LinkRequest.Lead _ -> leading = true;
+      default -> {
+        return false;
+      }
     }
     return true;
   }

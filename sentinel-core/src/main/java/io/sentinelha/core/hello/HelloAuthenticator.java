@@ -216,7 +216,7 @@ public final class HelloAuthenticator {
     if (hasPending(node) && !wasRequested) {
       events.add(request(heard.link(), node));
     }
-    return events;
+    return List.copyOf(events);
   }
 
   private static boolean hasPending(NodeChannels node) {

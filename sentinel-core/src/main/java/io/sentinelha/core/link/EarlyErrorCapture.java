@@ -73,7 +73,7 @@ final class EarlyErrorCapture extends ChannelInboundHandlerAdapter {
       listen(bytes);
       if (!isResp) {
         bytes.release(); // Lettuce would only log a long decoding error.
-        var unused = ctx.close();
+        var _ = ctx.close();
         return;
       }
       if (error.isEmpty()) {

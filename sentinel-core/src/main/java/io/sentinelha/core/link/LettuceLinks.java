@@ -334,7 +334,7 @@ public final class LettuceLinks implements AutoCloseable {
 
   private static void afterPendingReads(EventLoop loop, Runnable then) {
     if (!loop.isShuttingDown()) {
-      var unused = loop.schedule(then, 1, TimeUnit.MILLISECONDS);
+      var _ = loop.schedule(then, 1, TimeUnit.MILLISECONDS);
     }
   }
 
@@ -362,7 +362,7 @@ public final class LettuceLinks implements AutoCloseable {
     public void discard(StatefulConnection<String, String> open) {
       CompletableFuture<Void> end = open.closeAsync();
       closing.put(open, end);
-      var unused = end.whenComplete((done, failure) -> closing.remove(open));
+      var _ = end.whenComplete((done, failure) -> closing.remove(open));
     }
   }
 

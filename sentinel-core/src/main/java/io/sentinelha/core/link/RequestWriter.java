@@ -57,61 +57,59 @@ final class RequestWriter {
   }
 
   void write(Effect.Send effect) {
-    LinkRequest request = effect.request();
-    if (request instanceof LinkRequest.Ping) {
-      to.text(answer -> sink.accept(ping(answer)), "PING");
-    } else if (request instanceof LinkRequest.Info) {
-      to.text(answer -> sink.accept(info(answer)), "INFO");
-    } else if (request instanceof LinkRequest.Hello hello) {
-      send(
-          List.of("PUBLISH", HelloMessage.CHANNEL, hello.payload()),
-          error -> new Event.HelloAnswered(link, attempt, hello.masterId(), error.isEmpty()));
-      pings.repair();
-    } else if (request instanceof LinkRequest.IsDown question) {
-      isDown(sentinel(effect), question);
-    } else if (request instanceof LinkRequest.ChangeRole change) {
-      changeRole(change);
-    } else if (request instanceof LinkRequest.KillScript) {
-      send(List.of("SCRIPT", "KILL"), error -> new Event.KillScriptAnswered(link, attempt));
-    } else if (request instanceof LinkRequest.ReadGuard) {
-      pings.guardRead();
-      readGuard();
-    } else if (request instanceof LinkRequest.ReadFsync) {
-      to.list(answer -> sink.accept(fsync(answer)), "CONFIG", "GET", "appendfsync");
-    } else if (request instanceof LinkRequest.SetGuard set) {
-      setGuard(set.guard());
-      send(List.of("CONFIG", "REWRITE"), error -> new Event.GuardAnswered(link, attempt, error));
-    } else if (request instanceof LinkRequest.PauseWrites pause) {
-      pauseWrites(pause);
-    } else if (request instanceof LinkRequest.PauseFailovers pause) {
-      pauseFailovers(sentinel(effect), pause);
-    } else if (request instanceof LinkRequest.FenceReplica f) {
-      protocol(f.fenced() ? f.epoch() : 0, f.fenced() ? "FENCE" : "UNFENCE", f.epoch());
-    } else if (request instanceof LinkRequest.Demote d) {
-      protocol(d.epoch(), "DEMOTE", d.epoch(), d.master().host(), d.master().port());
-    } else if (request instanceof LinkRequest.FetchStream f) {
-      protocol(
-          f.epoch(), "FETCH", f.epoch(), f.from().host(), f.from().port(), f.offset(), f.history());
-    } else if (request instanceof LinkRequest.Promise promise) {
-      protocol(promise.term().epoch(), "PROMISE", promise.term());
-    } else if (request instanceof LinkRequest.Lead lead) {
-      protocol(lead.view().term().epoch(), "LEAD", lead.view(), lead.runId());
-    } else if (request instanceof LinkRequest.RemoveMember remove) {
-      send(
-          List.of("REPLICATION", "REMOVE", remove.id()),
-          error -> new Event.MemberRemoved(link, attempt, error));
-    } else if (request instanceof LinkRequest.SendRemovals tell) {
-      sendRemovals(sentinel(effect), tell);
-    } else if (request instanceof LinkRequest.TellRole tell) {
-      tellRole(sentinel(effect), tell);
-    } else if (request instanceof LinkRequest.SendSummary send) {
-      sendSummary(sentinel(effect), send);
-    } else if (request instanceof LinkRequest.AddMember add) {
-      protocol(0, "ADD", add.member());
-    } else if (request instanceof LinkRequest.CloseBarriers) {
-      BarrierCloser.close(to, error -> sink.accept(new Event.BarriersClosed(link, attempt, error)));
-    } else {
-      throw new AssertionError("no command for " + request);
+    switch (effect.request()) {
+      case LinkRequest.Ping _ -> to.text(answer -> sink.accept(ping(answer)), "PING");
+      case LinkRequest.Info _ -> to.text(answer -> sink.accept(info(answer)), "INFO");
+      case LinkRequest.Hello hello -> {
+        send(
+            List.of("PUBLISH", HelloMessage.CHANNEL, hello.payload()),
+            error -> new Event.HelloAnswered(link, attempt, hello.masterId(), error.isEmpty()));
+        pings.repair();
+      }
+      case LinkRequest.IsDown question -> isDown(sentinel(effect), question);
+      case LinkRequest.ChangeRole change -> changeRole(change);
+      case LinkRequest.KillScript _ ->
+          send(List.of("SCRIPT", "KILL"), error -> new Event.KillScriptAnswered(link, attempt));
+      case LinkRequest.ReadGuard _ -> {
+        pings.guardRead();
+        readGuard();
+      }
+      case LinkRequest.ReadFsync _ ->
+          to.list(answer -> sink.accept(fsync(answer)), "CONFIG", "GET", "appendfsync");
+      case LinkRequest.SetGuard set -> {
+        setGuard(set.guard());
+        send(List.of("CONFIG", "REWRITE"), error -> new Event.GuardAnswered(link, attempt, error));
+      }
+      case LinkRequest.PauseWrites pause -> pauseWrites(pause);
+      case LinkRequest.PauseFailovers pause -> pauseFailovers(sentinel(effect), pause);
+      case LinkRequest.FenceReplica f ->
+          protocol(f.fenced() ? f.epoch() : 0, f.fenced() ? "FENCE" : "UNFENCE", f.epoch());
+      case LinkRequest.Demote d ->
+          protocol(d.epoch(), "DEMOTE", d.epoch(), d.master().host(), d.master().port());
+      case LinkRequest.FetchStream f ->
+          protocol(
+              f.epoch(),
+              "FETCH",
+              f.epoch(),
+              f.from().host(),
+              f.from().port(),
+              f.offset(),
+              f.history());
+      case LinkRequest.Promise promise ->
+          protocol(promise.term().epoch(), "PROMISE", promise.term());
+      case LinkRequest.Lead lead ->
+          protocol(lead.view().term().epoch(), "LEAD", lead.view(), lead.runId());
+      case LinkRequest.RemoveMember remove ->
+          send(
+              List.of("REPLICATION", "REMOVE", remove.id()),
+              error -> new Event.MemberRemoved(link, attempt, error));
+      case LinkRequest.SendRemovals tell -> sendRemovals(sentinel(effect), tell);
+      case LinkRequest.TellRole tell -> tellRole(sentinel(effect), tell);
+      case LinkRequest.SendSummary send -> sendSummary(sentinel(effect), send);
+      case LinkRequest.AddMember add -> protocol(0, "ADD", add.member());
+      case LinkRequest.CloseBarriers _ ->
+          BarrierCloser.close(
+              to, error -> sink.accept(new Event.BarriersClosed(link, attempt, error)));
     }
   }
 

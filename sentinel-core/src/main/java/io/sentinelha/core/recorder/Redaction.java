@@ -56,23 +56,21 @@ final class Redaction {
 
   /** Returns the value itself or a redacted copy. */
   Object apply(Object value) {
-    if (value instanceof Credentials c) {
-      return new Credentials(c.user(), c.password().map(this::mark));
-    } else if (value instanceof Event.Set set) {
-      return new Event.Set(set.requestId(), set.name(), options(set.options()));
-    } else if (value instanceof Event.ChangeIdentity c) {
-      return new Event.ChangeIdentity(
-          c.requestId(),
-          c.announceIp(),
-          c.announcePort(),
-          c.peerUser(),
-          c.peerPassword().map(this::mark),
-          c.resolvesNames(),
-          c.announcesNames());
-    } else if (value instanceof EngineReply.Refused) {
-      return new EngineReply.Refused(""); // May echo a misplaced password.
-    }
-    return value;
+    return switch (value) {
+      case Credentials c -> new Credentials(c.user(), c.password().map(this::mark));
+      case Event.Set set -> new Event.Set(set.requestId(), set.name(), options(set.options()));
+      case Event.ChangeIdentity c ->
+          new Event.ChangeIdentity(
+              c.requestId(),
+              c.announceIp(),
+              c.announcePort(),
+              c.peerUser(),
+              c.peerPassword().map(this::mark),
+              c.resolvesNames(),
+              c.announcesNames());
+      case EngineReply.Refused _ -> new EngineReply.Refused(""); // May echo a misplaced password.
+      default -> value;
+    };
   }
 
   /** Redacts SENTINEL SET. From the first invalid option on, any argument may be a password. */

@@ -28,31 +28,26 @@ record EffectRunner(
   private static final Logger log = LoggerFactory.getLogger("sentinel");
 
   void perform(Effect effect) {
-    if (effect instanceof Effect.Send send) {
-      links.send(send);
-    } else if (effect instanceof Effect.Open open) {
-      links.open(open);
-    } else if (effect instanceof Effect.Close close) {
-      links.close(close);
-    } else if (effect instanceof Effect.Save save) {
-      saver.save(save);
-      addresses.tryAnnounced(save.state().identity()); // It may have been changed by a command.
-    } else if (effect instanceof Effect.Announce announce) {
-      announce(announce.notice());
-    } else if (effect instanceof Effect.Answer answer) {
-      requests.answer(answer);
-    } else if (effect instanceof Effect.RecordFailover failover) {
-      history.submit(failover.account());
-      causes.recorded(failover.account());
-      observer.onAccount(failover.account());
-    } else if (effect instanceof Effect.RunScript script) {
-      engineThread.execute(() -> scripts.run(script)); // After this step's save has been requested.
-    } else if (effect instanceof Effect.LookUp name) {
-      links.lookUp(name);
-    } else if (effect instanceof Effect.Exit exit) {
-      exitProcess.accept(exit.status());
-    } else {
-      throw new AssertionError("no handler for " + effect);
+    switch (effect) {
+      case Effect.Send send -> links.send(send);
+      case Effect.Open open -> links.open(open);
+      case Effect.Close close -> links.close(close);
+      case Effect.Save save -> {
+        saver.save(save);
+        addresses.tryAnnounced(save.state().identity()); // It may have been changed by a command.
+      }
+      case Effect.Announce announce -> announce(announce.notice());
+      case Effect.Answer answer -> requests.answer(answer);
+      case Effect.RecordFailover failover -> {
+        history.submit(failover.account());
+        causes.recorded(failover.account());
+        observer.onAccount(failover.account());
+      }
+      case Effect.RunScript script ->
+          // After this step's save has been requested.
+          engineThread.execute(() -> scripts.run(script));
+      case Effect.LookUp name -> links.lookUp(name);
+      case Effect.Exit exit -> exitProcess.accept(exit.status());
     }
   }
 

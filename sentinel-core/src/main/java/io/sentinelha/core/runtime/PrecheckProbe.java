@@ -93,7 +93,7 @@ record PrecheckProbe(
     if (reply.isDone()) {
       return;
     }
-    var unused =
+    var _ =
         ask.apply(node, words)
             .thenAccept(answer -> {
               if (node.isDown() || !answer.equals(Answer.none())) {

@@ -132,7 +132,7 @@ final class ScriptExecutor implements AutoCloseable {
     try {
       List<Process> started = ProcessBuilder.startPipeline(withRelay(builder));
       Process process = started.get(0);
-      Process last = started.get(started.size() - 1);
+      Process last = started.getLast();
       failures.remove(argv.get(0));
       queue.started(job, process.pid(), clock.getAsLong());
       readers.newThread(() -> read(last, job.script().command().get(0))).start();

@@ -33,7 +33,7 @@ final class ServerStarts {
   /** Call it before the engine learns of the connection, and can change the role. */
   void onConnected(Endpoint node) {
     if (isLossless.test(node)) {
-      var unused =
+      var _ =
           nodes
               .ask(node, ROLE_AND_CALLS)
               .thenAccept(reply ->

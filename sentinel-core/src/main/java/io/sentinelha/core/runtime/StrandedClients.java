@@ -122,6 +122,6 @@ final class StrandedClients {
     for (ListedClient client : clients.subList(0, Math.min(clients.size(), MAX_KILLS_BY_ID))) {
       commands.add(List.of("CLIENT", "KILL", "ID", client.id()));
     }
-    return commands;
+    return List.copyOf(commands);
   }
 }

@@ -112,7 +112,7 @@ public record Remedy(List<Step> steps, Ending ending) {
   }
 
   private Step last() {
-    return steps.get(steps.size() - 1);
+    return steps.getLast();
   }
 
   private Remedy withLast(Step step) {

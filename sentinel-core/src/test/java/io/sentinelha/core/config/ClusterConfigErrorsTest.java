@@ -182,18 +182,19 @@ class ClusterConfigErrorsTest {
             + " cluster.dns.app: got sup2@10.0.0.1",
       })
   void aNameThatDnsDoesNotLeadToIsRefused(String type, String name, String rule) {
-    String lines =
-        """
-        node.name %s
-        cluster.secret correct-horse-battery
-        cluster.discovery dns
-        cluster.bootstrap-expect 2
-        cluster.dns.name sups.example
-        cluster.dns.app sup1
-        cluster.dns.type %s
-        """;
 
-    assertThat(home.problems(lines.formatted(name, type)))
+    assertThat(
+            home.problems(
+                """
+                node.name %s
+                cluster.secret correct-horse-battery
+                cluster.discovery dns
+                cluster.bootstrap-expect 2
+                cluster.dns.name sups.example
+                cluster.dns.app sup1
+                cluster.dns.type %s
+                """
+                    .formatted(name, type)))
         .containsExactly("sentinel.conf:1: node.name " + rule);
   }
 
@@ -215,20 +216,21 @@ class ClusterConfigErrorsTest {
       })
   void aNameThatKubernetesDoesNotGiveIsRefused(
       String type, String suffix, String name, String expected) {
-    String lines =
-        """
-        node.name %s
-        cluster.secret correct-horse-battery
-        cluster.discovery k8s
-        cluster.bootstrap-expect 2
-        cluster.k8s.apiserver https://10.0.0.9
-        cluster.k8s.service_name sups
-        cluster.k8s.app_name sup
-        cluster.k8s.address_type %s
-        cluster.k8s.suffix '%s'
-        """;
 
-    assertThat(home.problems(lines.formatted(name, type, suffix)))
+    assertThat(
+            home.problems(
+                """
+                node.name %s
+                cluster.secret correct-horse-battery
+                cluster.discovery k8s
+                cluster.bootstrap-expect 2
+                cluster.k8s.apiserver https://10.0.0.9
+                cluster.k8s.service_name sups
+                cluster.k8s.app_name sup
+                cluster.k8s.address_type %s
+                cluster.k8s.suffix '%s'
+                """
+                    .formatted(name, type, suffix)))
         .containsExactly("sentinel.conf" + expected);
   }
 

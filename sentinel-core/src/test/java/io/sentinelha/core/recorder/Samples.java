@@ -52,7 +52,7 @@ final class Samples {
     for (Class<?> permitted : type.getPermittedSubclasses()) {
       all.addAll(leaves(permitted));
     }
-    return all;
+    return List.copyOf(all);
   }
 
   Object of(Type type) throws ReflectiveOperationException {

@@ -71,7 +71,7 @@ final class PrecheckProbeTest {
         switch (query.get(0)) {
           case "INFO" -> List.of("redis_version:" + version + "\r\n");
           case "ACL" -> List.of("user default on nopass ~* &* +@all");
-          case "CONFIG" -> List.of(query.get(query.size() - 1), "");
+          case "CONFIG" -> List.of(query.getLast(), "");
           default -> List.of();
         };
     return new Answer<>(Optional.of(value), Optional.empty());

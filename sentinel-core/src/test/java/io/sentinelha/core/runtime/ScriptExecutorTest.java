@@ -70,7 +70,7 @@ final class ScriptExecutorTest {
 
   @Test
   void relativePathsAreResolvedAgainstDir() throws Exception {
-    String unused = script("pwd -P > out; exit 3");
+    var _ = script("pwd -P > out; exit 3");
     run(60_000, "script");
     assertThat(next(said)).isEqualTo("-script-error script 0 3");
     assertThat(folder.resolve("out")).hasContent(folder.toRealPath().toString());

@@ -24,20 +24,17 @@ final class DecisionHash {
   private DecisionHash() {}
 
   static void of(Event event, RunJournal journal) {
-    if (event instanceof Event.Tick) {
-      journal.mix(1);
-    } else if (event instanceof Event.PingAnswered e) {
-      journal.mix(link(2, e.link(), e.attempt()) + e.reply().ordinal());
-    } else if (event instanceof Event.HelloHeard e) {
-      journal.mix(link(3, e.link(), e.attempt()) + e.payload().hashCode());
-    } else if (event instanceof Event.HelloAnswered e) {
-      journal.mix(link(4, e.link(), e.attempt()));
-    } else if (event instanceof Event.HelloTold e) {
-      journal.mix(5L + e.payload().hashCode());
-    } else if (event instanceof Event.InfoAnswered e) {
-      journal.mix(link(6, e.link(), e.attempt()) + e.info().map(DecisionHash::of).orElse(0L));
-    } else {
-      rarer(event, journal);
+    switch (event) {
+      case Event.Tick _ -> journal.mix(1);
+      case Event.PingAnswered e ->
+          journal.mix(link(2, e.link(), e.attempt()) + e.reply().ordinal());
+      case Event.HelloHeard e ->
+          journal.mix(link(3, e.link(), e.attempt()) + e.payload().hashCode());
+      case Event.HelloAnswered e -> journal.mix(link(4, e.link(), e.attempt()));
+      case Event.HelloTold e -> journal.mix(5L + e.payload().hashCode());
+      case Event.InfoAnswered e ->
+          journal.mix(link(6, e.link(), e.attempt()) + e.info().map(DecisionHash::of).orElse(0L));
+      default -> rarer(event, journal);
     }
   }
 
@@ -48,37 +45,33 @@ final class DecisionHash {
   }
 
   private static void rarer(Event event, RunJournal journal) {
-    if (event instanceof Event.IsDownAnswered e) {
-      journal.mix(link(7, e.link(), e.attempt()) + e.leader().hashCode() + e.leaderEpoch());
-    } else if (event instanceof Event.IsDownAsked e) {
-      journal.mix(8L + e.candidate().hashCode() + 31 * e.epoch());
-    } else if (event instanceof Event.ChannelOpened e) {
-      journal.mix(link(9, e.link(), e.attempt()) + e.kind().ordinal());
-    } else if (event instanceof Event.ChannelClosed e) {
-      journal.mix(link(10, e.link(), e.attempt()) + e.kind().ordinal() + 31L * e.cause().ordinal());
-    } else if (event instanceof Event.Saved e) {
-      journal.mix(11 + 31 * e.version());
-    } else {
-      journal.mix(100L + EVENTS.indexOf(event.getClass()));
+    switch (event) {
+      case Event.IsDownAnswered e ->
+          journal.mix(link(7, e.link(), e.attempt()) + e.leader().hashCode() + e.leaderEpoch());
+      case Event.IsDownAsked e -> journal.mix(8L + e.candidate().hashCode() + 31 * e.epoch());
+      case Event.ChannelOpened e ->
+          journal.mix(link(9, e.link(), e.attempt()) + e.kind().ordinal());
+      case Event.ChannelClosed e ->
+          journal.mix(
+              link(10, e.link(), e.attempt()) + e.kind().ordinal() + 31L * e.cause().ordinal());
+      case Event.Saved e -> journal.mix(11 + 31 * e.version());
+      default -> journal.mix(100L + EVENTS.indexOf(event.getClass()));
     }
   }
 
   static void of(Effect effect, RunJournal journal) {
-    if (effect instanceof Effect.Send e) {
-      journal.mix(link(12, e.link(), e.attempt()) + of(e.request()));
-    } else if (effect instanceof Effect.Announce e) {
-      journal.mix(13L + e.notice().event().hashCode() + 31L * payload(e.notice()).hashCode());
-    } else if (effect instanceof Effect.Save e) {
-      journal.mix(14 + e.version());
-      journal.mix(of(e.state()));
-    } else if (effect instanceof Effect.Answer e) {
-      journal.mix(15 + of(e.reply()));
-    } else if (effect instanceof Effect.Open e) {
-      journal.mix(link(16, e.link(), e.attempt()) + e.kind().ordinal());
-    } else if (effect instanceof Effect.Close e) {
-      journal.mix(link(17, e.link(), e.attempt()) + e.kind().ordinal());
-    } else {
-      journal.mix(18);
+    switch (effect) {
+      case Effect.Send e -> journal.mix(link(12, e.link(), e.attempt()) + of(e.request()));
+      case Effect.Announce e ->
+          journal.mix(13L + e.notice().event().hashCode() + 31L * payload(e.notice()).hashCode());
+      case Effect.Save e -> {
+        journal.mix(14 + e.version());
+        journal.mix(of(e.state()));
+      }
+      case Effect.Answer e -> journal.mix(15 + of(e.reply()));
+      case Effect.Open e -> journal.mix(link(16, e.link(), e.attempt()) + e.kind().ordinal());
+      case Effect.Close e -> journal.mix(link(17, e.link(), e.attempt()) + e.kind().ordinal());
+      default -> journal.mix(18);
     }
   }
 

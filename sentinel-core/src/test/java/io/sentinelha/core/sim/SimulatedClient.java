@@ -188,7 +188,7 @@ public final class SimulatedClient extends SimulatedHost {
 
   /** Called when a supervisor announces a new master. */
   void switched(SimulatedSentinel by) {
-    if (discoverySource.isPresent() && discoverySource.get() == by) {
+    if (discoverySource.isPresent() && discoverySource.get().equals(by)) {
       reply(by, session, this::drop);
     }
   }

@@ -330,12 +330,13 @@ public final class SimulatedDataServer extends SimulatedHost {
       forgottenStreams.add(data.history().previousId()); // A restart may have forked it.
     }
     Dataset before = data;
-    switch (with) {
-      case DATA -> data = aof.outdatedContent().orElse(data);
-      case OLD -> data = file.copy();
-      case EMPTY -> data = Dataset.empty(world.newId(), 0);
-      case FOREIGN -> data = Dataset.foreign(world.newId());
-    }
+    data =
+        switch (with) {
+          case DATA -> aof.outdatedContent().orElse(data);
+          case OLD -> file.copy();
+          case EMPTY -> Dataset.empty(world.newId(), 0);
+          case FOREIGN -> Dataset.foreign(world.newId());
+        };
     if (with == StartupData.DATA || with == StartupData.OLD) {
       participant.restart(with == StartupData.DATA); // A reboot can leave an old file.
     } else {
@@ -499,59 +500,62 @@ public final class SimulatedDataServer extends SimulatedHost {
       blocked.add(from);
       return;
     }
-    if (request instanceof LinkRequest.Ping) {
-      PingReply reply = isLoading() || replication.isLoading() ? PingReply.LOADING : PingReply.PONG;
-      reply = cannotSave ? PingReply.OTHER : reply;
-      from.toClient(new Event.PingAnswered(from.link(), attempt, reply));
-    } else if (request instanceof LinkRequest.Info) {
-      from.toClient(
-          new Event.InfoAnswered(
-              from.link(), attempt, refusesInfo ? Optional.empty() : Optional.of(info())));
-    } else if (request instanceof LinkRequest.Hello hello) {
-      publish(hello.payload());
-      if (startsWithoutRole && isMaster() && !areWritesPaused()) {
-        append(Dataset.MESSAGE); // So even a master that refuses writes moves away from its fork.
+    switch (request) {
+      case LinkRequest.Ping _ -> {
+        PingReply reply =
+            isLoading() || replication.isLoading() ? PingReply.LOADING : PingReply.PONG;
+        reply = cannotSave ? PingReply.OTHER : reply;
+        from.toClient(new Event.PingAnswered(from.link(), attempt, reply));
       }
-      for (SimulationObserver observer : world.observers()) {
-        observer.helloPublished(this, hello.payload());
+      case LinkRequest.Info _ ->
+          from.toClient(
+              new Event.InfoAnswered(
+                  from.link(), attempt, refusesInfo ? Optional.empty() : Optional.of(info())));
+      case LinkRequest.Hello hello -> {
+        publish(hello.payload());
+        if (startsWithoutRole && isMaster() && !areWritesPaused()) {
+          append(Dataset.MESSAGE); // So even a master that refuses writes moves away from its fork.
+        }
+        for (SimulationObserver observer : world.observers()) {
+          observer.helloPublished(this, hello.payload());
+        }
+        from.toClient(new Event.HelloAnswered(from.link(), attempt, hello.masterId(), true));
       }
-      from.toClient(new Event.HelloAnswered(from.link(), attempt, hello.masterId(), true));
-    } else if (request instanceof LinkRequest.ChangeRole change) {
-      changeRole(from, change);
-    } else if (request instanceof LinkRequest.ReadGuard) {
-      from.toClient(new Event.GuardRead(from.link(), attempt, Optional.of(guard)));
-    } else if (request instanceof LinkRequest.ReadFsync) {
-      from.toClient(new Event.FsyncRead(from.link(), attempt, Optional.of(syncsEveryWrite)));
-    } else if (request instanceof LinkRequest.CloseBarriers) {
-      barrier.filter(any -> !refusesClientList).ifPresent(SimulatedBarrier::connectionClosed);
-      from.toClient(
-          new Event.BarriersClosed(
-              from.link(), attempt, Optional.of("NOPERM").filter(any -> refusesClientList)));
-    } else if (request instanceof LinkRequest.SetGuard set) {
-      guard = set.guard();
-      from.toClient(new Event.GuardAnswered(from.link(), attempt, Optional.empty()));
-    } else if (request instanceof LinkRequest.PauseWrites pause) {
-      pausedUntil = world.scheduler.now() + pause.millis();
-      if (pause.disconnectsClients()) {
-        killClients();
+      case LinkRequest.ChangeRole change -> changeRole(from, change);
+      case LinkRequest.ReadGuard _ ->
+          from.toClient(new Event.GuardRead(from.link(), attempt, Optional.of(guard)));
+      case LinkRequest.ReadFsync _ ->
+          from.toClient(new Event.FsyncRead(from.link(), attempt, Optional.of(syncsEveryWrite)));
+      case LinkRequest.CloseBarriers _ -> {
+        barrier.filter(any -> !refusesClientList).ifPresent(SimulatedBarrier::connectionClosed);
+        from.toClient(
+            new Event.BarriersClosed(
+                from.link(), attempt, Optional.of("NOPERM").filter(any -> refusesClientList)));
       }
-      from.toClient(new Event.WritesPaused(from.link(), attempt, Optional.empty()));
-    } else if (request instanceof LinkRequest.FenceReplica command) {
-      answer(from, command.fenced() ? command.epoch() : 0, fence.apply(command));
-    } else if (request instanceof LinkRequest.Demote command) {
-      answer(from, command.epoch(), fence.demote(command));
-    } else if (request instanceof LinkRequest.FetchStream fetch) {
-      answer(from, fetch.epoch(), replication.fetch(fetch));
-    } else if (request instanceof LinkRequest.Promise promise) {
-      answer(from, promise.term().epoch(), participant.promise(promise.term()));
-    } else if (request instanceof LinkRequest.Lead lead) {
-      answer(from, lead.view().term().epoch(), participant.lead(lead, runId));
-    } else if (request instanceof LinkRequest.RemoveMember remove) {
-      from.toClient(new Event.MemberRemoved(from.link(), attempt, participant.remove(remove.id())));
-    } else if (request instanceof LinkRequest.AddMember add) {
-      answer(from, 0, participant.add(add));
-    } else {
-      throw new AssertionError("unexpected request to a data server:  " + request);
+      case LinkRequest.SetGuard set -> {
+        guard = set.guard();
+        from.toClient(new Event.GuardAnswered(from.link(), attempt, Optional.empty()));
+      }
+      case LinkRequest.PauseWrites pause -> {
+        pausedUntil = world.scheduler.now() + pause.millis();
+        if (pause.disconnectsClients()) {
+          killClients();
+        }
+        from.toClient(new Event.WritesPaused(from.link(), attempt, Optional.empty()));
+      }
+      case LinkRequest.FenceReplica command ->
+          answer(from, command.fenced() ? command.epoch() : 0, fence.apply(command));
+      case LinkRequest.Demote command -> answer(from, command.epoch(), fence.demote(command));
+      case LinkRequest.FetchStream fetch -> answer(from, fetch.epoch(), replication.fetch(fetch));
+      case LinkRequest.Promise promise ->
+          answer(from, promise.term().epoch(), participant.promise(promise.term()));
+      case LinkRequest.Lead lead ->
+          answer(from, lead.view().term().epoch(), participant.lead(lead, runId));
+      case LinkRequest.RemoveMember remove ->
+          from.toClient(
+              new Event.MemberRemoved(from.link(), attempt, participant.remove(remove.id())));
+      case LinkRequest.AddMember add -> answer(from, 0, participant.add(add));
+      default -> throw new AssertionError("unexpected request to a data server:  " + request);
     }
   }
 

@@ -140,7 +140,7 @@ public abstract class SimulatedSentinel extends SimulatedHost {
       LinkId link, ChannelKind kind, long attempt, Endpoint to, int timeoutMillis) {
     SimulatedHost target = world.host(to).orElse(world.nowhere);
     SimulatedConnection connection = new SimulatedConnection(this, target, link, kind, attempt);
-    if (target == world.nowhere || target.isOff() || isCutFrom(target)) {
+    if (target.equals(world.nowhere) || target.isOff() || isCutFrom(target)) {
       world.scheduler.in(timeoutMillis, () -> failed(connection, Event.Cause.UNREACHABLE));
     } else {
       world.scheduler.in(

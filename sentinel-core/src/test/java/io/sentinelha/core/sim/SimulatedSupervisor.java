@@ -371,48 +371,50 @@ public final class SimulatedSupervisor extends SimulatedSentinel {
   }
 
   private void perform(Effect effect) {
-    if (effect instanceof Effect.Send send) {
-      SimulatedConnection connection = connections.get(key(send.link(), ChannelKind.COMMAND));
-      if (connection != null && connection.attempt() == send.attempt()) {
-        send(connection, send.request());
+    switch (effect) {
+      case Effect.Send send -> {
+        SimulatedConnection connection = connections.get(key(send.link(), ChannelKind.COMMAND));
+        if (connection != null && connection.attempt() == send.attempt()) {
+          send(connection, send.request());
+        }
       }
-    } else if (effect instanceof Effect.Save save) {
-      for (SimulationObserver observer : world.observers()) {
-        observer.saveRequested(this, save.state());
+      case Effect.Save save -> {
+        for (SimulationObserver observer : world.observers()) {
+          observer.saveRequested(this, save.state());
+        }
+        save(save);
       }
-      save(save);
-    } else if (effect instanceof Effect.Answer answer) {
-      Consumer<EngineReply> then = pendingRequests.remove(answer.requestId());
-      if (then != null) {
-        then.accept(answer.reply());
+      case Effect.Answer answer -> {
+        Consumer<EngineReply> then = pendingRequests.remove(answer.requestId());
+        if (then != null) {
+          then.accept(answer.reply());
+        }
       }
-    } else if (effect instanceof Effect.Announce announcement) {
-      announce(announcement.notice());
-    } else {
-      performLink(effect);
+      case Effect.Announce announcement -> announce(announcement.notice());
+      default -> performLink(effect);
     }
   }
 
   private void performLink(Effect effect) {
-    if (effect instanceof Effect.Open open) {
-      SimulatedConnection opening =
-          connect(open.link(), open.kind(), open.attempt(), open.address(), open.timeoutMillis());
-      SimulatedConnection former = connections.put(key(open.link(), open.kind()), opening);
-      if (former != null) {
-        former.closedByClient();
+    switch (effect) {
+      case Effect.Open open -> {
+        SimulatedConnection opening =
+            connect(open.link(), open.kind(), open.attempt(), open.address(), open.timeoutMillis());
+        SimulatedConnection former = connections.put(key(open.link(), open.kind()), opening);
+        if (former != null) {
+          former.closedByClient();
+        }
       }
-    } else if (effect instanceof Effect.Close close) {
-      SimulatedConnection connection = connections.get(key(close.link(), close.kind()));
-      if (connection != null && connection.attempt() == close.attempt()) {
-        connections.remove(key(close.link(), close.kind()));
-        connection.closedByClient();
+      case Effect.Close close -> {
+        SimulatedConnection connection = connections.get(key(close.link(), close.kind()));
+        if (connection != null && connection.attempt() == close.attempt()) {
+          connections.remove(key(close.link(), close.kind()));
+          connection.closedByClient();
+        }
       }
-    } else if (effect instanceof Effect.RecordFailover chronicle) {
-      failoverRecords.add(chronicle.account());
-    } else if (effect instanceof Effect.Exit) {
-      kill();
-    } else {
-      throw new AssertionError("unhandled effect  " + effect);
+      case Effect.RecordFailover chronicle -> failoverRecords.add(chronicle.account());
+      case Effect.Exit _ -> kill();
+      default -> throw new AssertionError("unhandled effect  " + effect);
     }
   }
 
@@ -470,94 +472,97 @@ public final class SimulatedSupervisor extends SimulatedSentinel {
   @Override
   protected void handle(SimulatedConnection from, LinkRequest request) {
     long attempt = from.attempt();
-    if (request instanceof LinkRequest.Ping) {
-      from.toClient(new Event.PingAnswered(from.link(), attempt, Event.PingReply.PONG));
-    } else if (request instanceof LinkRequest.Info) {
-      Optional<NodeInfo> info =
-          Optional.of(
-              NodeInfo.parse(
-                  "sentinelha_version:1\nsentinelha_votes:"
-                      + (engine.canVote() ? 1 : 0)
-                      + "\navailability_zone:"
-                      + disk.identity().zone()
-                      + rememberedViews()));
-      from.toClient(new Event.InfoAnswered(from.link(), attempt, info));
-    } else if (request instanceof LinkRequest.Hello hello) {
-      feed(new Event.HelloTold(hello.payload()));
-      from.toClient(new Event.HelloAnswered(from.link(), attempt, hello.masterId(), true));
-    } else if (request instanceof LinkRequest.IsDown question) {
-      String candidate = question.candidate().orElse("*");
-      ask(
-          id ->
-              new Event.IsDownAsked(
-                  id,
-                  question.address().host(),
-                  question.address().port(),
-                  question.epoch(),
-                  candidate,
-                  question.electorate(),
-                  question.ordered()),
-          reply -> {
-            if (reply instanceof EngineReply.DownState state) {
-              answer(from, question, state);
-            }
-          });
-    } else if (request instanceof LinkRequest.SendRemovals tell) {
-      ask(
-          id -> new Event.RemovalsTold(id, tell.name(), tell.removals()),
-          reply ->
-              from.toClient(
-                  new Event.RemovalsAnswered(
-                      from.link(),
-                      attempt,
-                      tell.masterId(),
-                      tell.revision(),
-                      reply == EngineReply.OK)));
-    } else if (request instanceof LinkRequest.SendSummary send) {
-      ask(
-          id -> new Event.SummaryReceived(id, send.name(), send.summary()),
-          reply ->
-              from.toClient(
-                  new Event.SummaryAnswered(
-                      from.link(),
-                      attempt,
-                      send.masterId(),
-                      reply instanceof EngineReply.OkWithMessage own
-                          ? GroupSummary.parse(own.text())
-                          : Optional.empty())));
-    } else if (request instanceof LinkRequest.TellRole tell) {
-      ask(
-          id -> new Event.RoleTold(id, tell.name(), tell.record()),
-          reply ->
-              from.toClient(
-                  new Event.RoleAnswered(
-                      from.link(),
-                      attempt,
-                      tell.masterId(),
-                      reply instanceof EngineReply.OkWithMessage told
-                          ? RoleAnswer.parse(told.text())
-                          : Optional.empty(),
-                      reply instanceof EngineReply.Refused)));
-    } else if (request instanceof LinkRequest.PauseFailovers pause) {
-      ask(
-          id ->
-              new Event.PauseFailovers(
-                  id,
-                  pause.name(),
-                  pause.millis(),
-                  world.scheduler.now(),
-                  pause.stamp(),
-                  pause.reason()),
-          reply ->
-              from.toClient(
-                  new Event.FailoversPaused(
-                      from.link(),
-                      attempt,
-                      pause.masterId(),
+    switch (request) {
+      case LinkRequest.Ping _ ->
+          from.toClient(new Event.PingAnswered(from.link(), attempt, Event.PingReply.PONG));
+      case LinkRequest.Info _ -> {
+        Optional<NodeInfo> info =
+            Optional.of(
+                NodeInfo.parse(
+                    "sentinelha_version:1\nsentinelha_votes:"
+                        + (engine.canVote() ? 1 : 0)
+                        + "\navailability_zone:"
+                        + disk.identity().zone()
+                        + rememberedViews()));
+        from.toClient(new Event.InfoAnswered(from.link(), attempt, info));
+      }
+      case LinkRequest.Hello hello -> {
+        feed(new Event.HelloTold(hello.payload()));
+        from.toClient(new Event.HelloAnswered(from.link(), attempt, hello.masterId(), true));
+      }
+      case LinkRequest.IsDown question -> {
+        String candidate = question.candidate().orElse("*");
+        ask(
+            id ->
+                new Event.IsDownAsked(
+                    id,
+                    question.address().host(),
+                    question.address().port(),
+                    question.epoch(),
+                    candidate,
+                    question.electorate(),
+                    question.ordered()),
+            reply -> {
+              if (reply instanceof EngineReply.DownState state) {
+                answer(from, question, state);
+              }
+            });
+      }
+      case LinkRequest.SendRemovals tell ->
+          ask(
+              id -> new Event.RemovalsTold(id, tell.name(), tell.removals()),
+              reply ->
+                  from.toClient(
+                      new Event.RemovalsAnswered(
+                          from.link(),
+                          attempt,
+                          tell.masterId(),
+                          tell.revision(),
+                          reply.equals(EngineReply.OK))));
+      case LinkRequest.SendSummary send ->
+          ask(
+              id -> new Event.SummaryReceived(id, send.name(), send.summary()),
+              reply ->
+                  from.toClient(
+                      new Event.SummaryAnswered(
+                          from.link(),
+                          attempt,
+                          send.masterId(),
+                          reply instanceof EngineReply.OkWithMessage own
+                              ? GroupSummary.parse(own.text())
+                              : Optional.empty())));
+      case LinkRequest.TellRole tell ->
+          ask(
+              id -> new Event.RoleTold(id, tell.name(), tell.record()),
+              reply ->
+                  from.toClient(
+                      new Event.RoleAnswered(
+                          from.link(),
+                          attempt,
+                          tell.masterId(),
+                          reply instanceof EngineReply.OkWithMessage told
+                              ? RoleAnswer.parse(told.text())
+                              : Optional.empty(),
+                          reply instanceof EngineReply.Refused)));
+      case LinkRequest.PauseFailovers pause ->
+          ask(
+              id ->
+                  new Event.PauseFailovers(
+                      id,
+                      pause.name(),
+                      pause.millis(),
+                      world.scheduler.now(),
                       pause.stamp(),
-                      reply == EngineReply.OK)));
-    } else {
-      throw new AssertionError("unexpected request to a supervisor:  " + request);
+                      pause.reason()),
+              reply ->
+                  from.toClient(
+                      new Event.FailoversPaused(
+                          from.link(),
+                          attempt,
+                          pause.masterId(),
+                          pause.stamp(),
+                          reply.equals(EngineReply.OK))));
+      default -> throw new AssertionError("unexpected request to a supervisor:  " + request);
     }
   }
 }

@@ -298,7 +298,7 @@ public final class SimulationRun {
 
   /** Partitions one host from all others. */
   public void isolate(SimulatedHost host) {
-    allHosts().stream().filter(h -> h != host).forEach(h -> network.cut(host, h));
+    allHosts().stream().filter(h -> !h.equals(host)).forEach(h -> network.cut(host, h));
   }
 
   public void run(long millis) {

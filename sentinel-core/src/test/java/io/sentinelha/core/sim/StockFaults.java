@@ -177,7 +177,7 @@ final class StockFaults {
   }
 
   private void cut(SimulatedHost one, SimulatedHost other, long millis) {
-    if (one != other) {
+    if (!one.equals(other)) {
       world.journal.note(one, "is cut from " + other + " for " + millis + " ms");
       world.network.cut(one, other);
       world.scheduler.in(millis, () -> world.network.restore(one, other));

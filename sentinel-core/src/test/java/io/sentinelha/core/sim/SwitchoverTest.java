@@ -248,7 +248,7 @@ final class SwitchoverTest {
         .noneMatch(Account.Loss::isExact);
   }
 
-  private enum Fault {
+  enum Fault {
     TARGET_DIES,
     LEADER_DIES,
     PRIMARY_DIES,

@@ -1,7 +1,5 @@
 package io.sentinelha.core.engine;
 
-import static io.sentinelha.core.engine.StockFields.values;
-
 import io.sentinelha.quorum.history.ForkLog;
 import io.sentinelha.quorum.standby.Marks;
 import io.sentinelha.quorum.stock.ServerSet;
@@ -47,7 +45,7 @@ public record GroupSummary(
             new GroupSummary(
                 master,
                 addresses(fields, "replica=").toList(),
-                values(fields, "return=")
+                StockFields.values(fields, "return=")
                     .flatMap(value -> Removal.parse(List.of(value.split(","))).stream())
                     .filter(removal -> !removal.isInEffect())
                     .toList(),
@@ -61,7 +59,7 @@ public record GroupSummary(
         new StockMemory(
             fields.contains("vouches=1"),
             Optional.empty(),
-            values(fields, "witness=").filter(StockMarks::canSave).toList(),
+            StockFields.values(fields, "witness=").filter(StockMarks::canSave).toList(),
             forks,
             StockMarks.succession(marks(fields, "lineage="), forks),
             Optional.empty()),
@@ -70,8 +68,8 @@ public record GroupSummary(
 
   private static Optional<Sender> sender(List<String> fields) {
     Optional<String> confirmations =
-        values(fields, "k=").filter(k -> k.matches("[1-9]\\d{0,8}")).findFirst();
-    return values(fields, "config=")
+        StockFields.values(fields, "k=").filter(k -> k.matches("[1-9]\\d{0,8}")).findFirst();
+    return StockFields.values(fields, "config=")
         .filter(epoch -> epoch.matches("\\d{1,18}") && confirmations.isPresent())
         .findFirst()
         .map(epoch ->
@@ -79,15 +77,15 @@ public record GroupSummary(
                 Long.parseLong(epoch),
                 Integer.parseInt(confirmations.orElseThrow()),
                 fields.contains("saved=1"),
-                values(fields, "wants=").findFirst().flatMap(StockFields::servers)));
+                StockFields.values(fields, "wants=").findFirst().flatMap(StockFields::servers)));
   }
 
   private static Marks marks(List<String> fields, String key) {
-    return values(fields, key).findFirst().flatMap(Marks::parse).orElse(Marks.NONE);
+    return StockFields.values(fields, key).findFirst().flatMap(Marks::parse).orElse(Marks.NONE);
   }
 
   private static Stream<Endpoint> addresses(List<String> fields, String key) {
-    return values(fields, key)
+    return StockFields.values(fields, key)
         .flatMap(value -> Endpoint.parse(value).filter(Endpoint::isReachable).stream())
         .flatMap(at ->
             HostName.canonical(at.host()).map(host -> new Endpoint(host, at.port())).stream());

@@ -40,6 +40,7 @@ public sealed interface LinkRequest
 
   record Ping() implements LinkRequest {}
 
+  @SuppressWarnings("AvoidCommonTypeNames") // Named after the command, also in recordings.
   record Info() implements LinkRequest {}
 
   /** Publish a hello on a data node, or send it to a peer. */

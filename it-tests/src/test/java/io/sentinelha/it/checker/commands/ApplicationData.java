@@ -125,8 +125,11 @@ final class ApplicationData {
   }
 
   private static List<String> library(String name) {
-    String code = "#!lua name=%s\nredis.register_function('%1$s_version', function() return 1 end)";
-    return List.of("FUNCTION", "LOAD", code.formatted(name));
+    return List.of(
+        "FUNCTION",
+        "LOAD",
+        "#!lua name=%s\nredis.register_function('%1$s_version', function() return 1 end)"
+            .formatted(name));
   }
 
   private List<String> script(String key) {

@@ -60,7 +60,7 @@ final class CheckedProcess {
 
   void stop() throws IOException, InterruptedException {
     try {
-      var unused = process.orElseThrow().terminate(EXIT_SECONDS);
+      var _ = process.orElseThrow().terminate(EXIT_SECONDS);
     } catch (IllegalStateException stillRunning) {
       throw new RuleViolation(name + " does not exit on SIGTERM: " + endOfLog());
     }

@@ -84,18 +84,17 @@ final class CommandRun {
     for (int i = 0; i < schedule.steps().size(); i++) {
       ScheduleStep step = schedule.steps().get(i);
       log.accept("step: " + step);
-      if (step instanceof OperatorCommand command) {
-        run(command, schedule.accidentAt(i));
-      } else if (step instanceof CopyFiles copy) {
-        remember(files.copy(copy.source(), master()));
-      } else if (step instanceof ScheduleStep.StandbyTrip trip) {
-        GroupFacts expected = new StandbyCommands(group, shell, reader).run(trip, facts);
-        facts = reader.read();
-        RuleViolation.throwIfAny(
-            trip.toString(), CommandVerdict.differences(expected, facts).stream().toList());
-        needsSavePoint = true;
-      } else {
-        perform((Activity) step);
+      switch (step) {
+        case OperatorCommand command -> run(command, schedule.accidentAt(i));
+        case CopyFiles copy -> remember(files.copy(copy.source(), master()));
+        case ScheduleStep.StandbyTrip trip -> {
+          GroupFacts expected = new StandbyCommands(group, shell, reader).run(trip, facts);
+          facts = reader.read();
+          RuleViolation.throwIfAny(
+              trip.toString(), CommandVerdict.differences(expected, facts).stream().toList());
+          needsSavePoint = true;
+        }
+        default -> perform((Activity) step);
       }
     }
     restart(schedule.killsFirst());

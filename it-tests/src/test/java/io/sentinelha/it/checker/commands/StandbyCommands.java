@@ -64,12 +64,13 @@ record StandbyCommands(CheckedGroup group, OperatorShell shell, FactReader reade
   }
 
   private CheckedProcess source(Path home, int port) throws IOException {
-    String config =
-        "bind 127.0.0.1\nport %d\nsave \"\"\nrepl-diskless-sync-delay 0\nuser default off\nuser %s on >%s ~* &* +@all\n";
     List<String> command =
         new ArrayList<>(CheckedGroup.program(group.shape.servers().get(0), shell.launcher));
     command.add(
-        Files.writeString(home.resolve("source.conf"), config.formatted(port, USER, PASSWORD))
+        Files.writeString(
+                home.resolve("source.conf"),
+                "bind 127.0.0.1\nport %d\nsave \"\"\nrepl-diskless-sync-delay 0\nuser default off\nuser %s on >%s ~* &* +@all\n"
+                    .formatted(port, USER, PASSWORD))
             .toString());
     return new CheckedProcess("source", port, home, command, Optional.empty());
   }

@@ -185,7 +185,7 @@ final class ComparedGroup implements AutoCloseable {
       }
     }
     for (ServerProcess node : nodes) {
-      configure(node.port, node.equals(nodes.get(nodes.size() - 1)));
+      configure(node.port, node.equals(nodes.getLast()));
     }
     return true;
   }

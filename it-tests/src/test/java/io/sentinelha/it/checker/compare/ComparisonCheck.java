@@ -91,7 +91,7 @@ public final class ComparisonCheck extends SeededCheck<ComparedScenario> {
 
   @Override
   protected void requireServers(ComparedScenario scenario) {
-    var unused = scenario.topology().binary().path();
+    var _ = scenario.topology().binary().path();
     if (scenario.surroundings().usesNames() && !GroupNames.IS_ISOLATED) {
       throw new IllegalStateException("host names need the namespaces that bin/checker makes");
     }

@@ -95,7 +95,7 @@ final class GroupObserver {
     }
     MasterState former = master.stateWhenReplaced(now);
     clock.log("failover from a master that was " + ComparedScenario.label(former));
-    failovers.add(new MasterChange(former, named.equals(servers.get(servers.size() - 1))));
+    failovers.add(new MasterChange(former, named.equals(servers.getLast())));
     int port = master.server.port;
     master.emptiedNanos.ifPresent(
         from -> emptiedMasters.add(new EmptiedMaster(port, from, System.nanoTime())));
@@ -106,7 +106,7 @@ final class GroupObserver {
   private void recordOutage(String reply, long millis) {
     boolean accepts = reply.equals("0");
     if (!accepts) {
-      Outage sofar = isWritable ? new Outage(0, 0, 0) : outages.remove(outages.size() - 1);
+      Outage sofar = isWritable ? new Outage(0, 0, 0) : outages.removeLast();
       boolean isAnyAbsent = group.servers.stream().anyMatch(server -> !server.isRunning());
       boolean isTransferring =
           reply.startsWith("MISCONF")

@@ -94,7 +94,7 @@ final class IncidentInjector {
         .filter(server -> !server.equals(master) && !server.equals(other) && !server.isReplaced)
         .max(
             Comparator.comparing((ComparedServer server) -> !hit.contains(server))
-                .thenComparing(group.servers::indexOf));
+                .thenComparingInt(group.servers::indexOf));
   }
 
   private boolean injectFault(Incident incident, ComparedServer target)

@@ -25,7 +25,7 @@ public final class PowerCycleCheck extends SeededCheck<PowerSchedule> {
 
   @Override
   protected void requireServers(PowerSchedule schedule) {
-    var unused = schedule.server().path();
+    var _ = schedule.server().path();
   }
 
   /** The report of a failure adds the schedule and both timelines. */

@@ -24,7 +24,7 @@ record PowerOutcome(List<LedgerState> checkpoints, Map<String, Long> shutdownMil
 
   /** The acknowledged writes that are missing at the end. */
   int lostWrites() {
-    LedgerState last = checkpoints.get(checkpoints.size() - 1);
+    LedgerState last = checkpoints.getLast();
     return last.acknowledged().size() - last.kept().size();
   }
 

@@ -173,7 +173,7 @@ record MaintenanceSteps(
     Eventually.holds(() ->
         require(!standby.findings().critical().isEmpty(), "status overlooks a skipped command"));
     standby.restartWith("rename-command UNLINK", SiteConfigs.RENAMED_UNLINK);
-    var unused = new CopyVerdict(pair).followOrRepair();
+    var _ = new CopyVerdict(pair).followOrRepair();
   }
 
   private void drill() throws IOException, InterruptedException {

@@ -146,7 +146,7 @@ record OutcomeSteps(
     source.close();
     head.stop();
     CheckedSite.start(stale);
-    var unused = Polling.until(HEAD_START, () -> standby.master() != head);
+    var _ = Polling.until(HEAD_START, () -> standby.master() != head);
     CheckedSite.start(List.of(head));
     standby.awaitSeen(head);
 
@@ -180,7 +180,7 @@ record OutcomeSteps(
     Eventually.holds(() -> source.master().call("SET large " + "v".repeat(BEYOND_BACKLOG_BYTES)));
     Eventually.holds(() -> source.master().call("DEL large"));
     standby.proxy.start();
-    var unused = Polling.until(NOTICE_TIME, () -> standby.master().info("db0").isEmpty());
+    var _ = Polling.until(NOTICE_TIME, () -> standby.master().info("db0").isEmpty());
     clients.requireOn(standby.nodes);
     require(hasWarned, "status overlooks a source whose snapshot the standby cannot load");
 

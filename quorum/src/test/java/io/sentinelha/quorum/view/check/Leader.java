@@ -91,7 +91,7 @@ final class Leader {
 
   Commands commands(ReplicaSet initial, Map<List<Object>, Commands> cache) {
     if (commands == null) {
-      commands = cache.computeIfAbsent(List.of(term, inputs), unused -> decide(initial));
+      commands = cache.computeIfAbsent(List.of(term, inputs), _ -> decide(initial));
     }
     return commands;
   }

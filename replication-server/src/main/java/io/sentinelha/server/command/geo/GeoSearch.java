@@ -100,27 +100,25 @@ final class GeoSearch {
 
   /** Parses the positional arguments; returns the index of the first option. */
   private int begin() {
-    switch (form) {
+    return switch (form) {
       case RADIUS -> {
         centre = GeoCommands.place(args, 2);
         radius(4);
-        return 6;
+        yield 6;
       }
       case RADIUS_BY_MEMBER -> {
         if (set != null) {
           member(set, 2);
           radius(3);
         }
-        return 5;
+        yield 5;
       }
       case SEARCH_STORE -> {
         store = 1;
-        return 3;
+        yield 3;
       }
-      default -> {
-        return 2;
-      }
-    }
+      default -> 2;
+    };
   }
 
   private void member(ZsetValue places, int at) {

@@ -99,41 +99,47 @@ final class DatasetDigest {
   }
 
   private void add(byte[] digest, Value value) {
-    if (value instanceof ListValue list) {
-      for (ListValue.Cursor cursor = list.cursor(0, false); cursor.next(); ) {
-        mix(digest, cursor.element().slice());
-      }
-    } else if (value instanceof SetValue set) {
-      for (SetValue.Cursor cursor = set.cursor(); cursor.next(); ) {
-        xor(digest, cursor.member().slice());
-      }
-    } else if (value instanceof ZsetValue zset) {
-      for (ZsetValue.Cursor cursor = zset.cursor(0, false); cursor.next(); ) {
-        Arrays.fill(element, (byte) 0);
-        mix(element, cursor.member().slice());
-        mix(element, DoubleFormat.format(cursor.score()).getBytes(ISO_8859_1));
-        xor(digest, Slice.of(element));
-      }
-    } else if (value instanceof HashValue hash) {
-      for (HashValue.Cursor cursor = hash.cursor(); cursor.next(); ) {
-        Arrays.fill(element, (byte) 0);
-        mix(element, cursor.name().slice());
-        mix(element, cursor.value().slice());
-        if (hash.expiryOf(cursor.name().slice()) != Items.NEVER) {
-          xor(element, Slice.of(FIELD_EXPIRES));
-        }
-        xor(digest, Slice.of(element));
-      }
-    } else if (value instanceof StreamValue stream) {
-      for (StreamCursor cursor = stream.range(StreamId.MIN, StreamId.MAX, false); cursor.next(); ) {
-        String id = cursor.id().toString().replace('-', '.');
-        mix(digest, id.getBytes(ISO_8859_1));
-        for (int i = 2 * cursor.fields(); i > 0; i--) {
-          mix(digest, cursor.nextText());
+    switch (value) {
+      case ListValue list -> {
+        for (ListValue.Cursor cursor = list.cursor(0, false); cursor.next(); ) {
+          mix(digest, cursor.element().slice());
         }
       }
-    } else {
-      throw new IllegalStateException("no digest for " + value.getClass());
+      case SetValue set -> {
+        for (SetValue.Cursor cursor = set.cursor(); cursor.next(); ) {
+          xor(digest, cursor.member().slice());
+        }
+      }
+      case ZsetValue zset -> {
+        for (ZsetValue.Cursor cursor = zset.cursor(0, false); cursor.next(); ) {
+          Arrays.fill(element, (byte) 0);
+          mix(element, cursor.member().slice());
+          mix(element, DoubleFormat.format(cursor.score()).getBytes(ISO_8859_1));
+          xor(digest, Slice.of(element));
+        }
+      }
+      case HashValue hash -> {
+        for (HashValue.Cursor cursor = hash.cursor(); cursor.next(); ) {
+          Arrays.fill(element, (byte) 0);
+          mix(element, cursor.name().slice());
+          mix(element, cursor.value().slice());
+          if (hash.expiryOf(cursor.name().slice()) != Items.NEVER) {
+            xor(element, Slice.of(FIELD_EXPIRES));
+          }
+          xor(digest, Slice.of(element));
+        }
+      }
+      case StreamValue stream -> {
+        for (StreamCursor cursor = stream.range(StreamId.MIN, StreamId.MAX, false);
+            cursor.next(); ) {
+          String id = cursor.id().toString().replace('-', '.');
+          mix(digest, id.getBytes(ISO_8859_1));
+          for (int i = 2 * cursor.fields(); i > 0; i--) {
+            mix(digest, cursor.nextText());
+          }
+        }
+      }
+      default -> throw new IllegalStateException("no digest for " + value.getClass());
     }
   }
 

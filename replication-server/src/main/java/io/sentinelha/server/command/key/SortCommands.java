@@ -70,22 +70,25 @@ public final class SortCommands implements CommandFamily {
     if (item == null) {
       return elements;
     }
-    if (value instanceof ListValue list) {
-      for (ListValue.Cursor cursor = list.cursor(0, false); cursor.next(); ) {
-        elements.add(cursor.element().toArray());
+    switch (value) {
+      case ListValue list -> {
+        for (ListValue.Cursor cursor = list.cursor(0, false); cursor.next(); ) {
+          elements.add(cursor.element().toArray());
+        }
       }
-    } else if (value instanceof SetValue set) {
-      for (SetValue.Cursor cursor = set.cursor(); cursor.next(); ) {
-        elements.add(cursor.member().toArray());
+      case SetValue set -> {
+        for (SetValue.Cursor cursor = set.cursor(); cursor.next(); ) {
+          elements.add(cursor.member().toArray());
+        }
       }
-    } else if (value instanceof ZsetValue zset) {
-      // Redis converts it too, as OBJECT ENCODING shows.
-      call.reencode((HeapEntry) item, zset::convertToLarge);
-      for (ZsetValue.Cursor cursor = zset.cursor(0, false); cursor.next(); ) {
-        elements.add(cursor.member().toArray());
+      case ZsetValue zset -> {
+        // Redis converts it too, as OBJECT ENCODING shows.
+        call.reencode((HeapEntry) item, zset::convertToLarge);
+        for (ZsetValue.Cursor cursor = zset.cursor(0, false); cursor.next(); ) {
+          elements.add(cursor.member().toArray());
+        }
       }
-    } else {
-      throw CommandError.WRONG_TYPE;
+      case null, default -> throw CommandError.WRONG_TYPE;
     }
     return elements;
   }

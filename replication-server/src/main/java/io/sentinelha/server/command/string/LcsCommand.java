@@ -116,7 +116,7 @@ final class LcsCommand {
     while (i > 0 && j > 0 && left > 0) {
       if (a.array()[a.start() + i - 1] == b.array()[b.start() + j - 1]) {
         common[--left] = a.array()[a.start() + i - 1];
-        Match run = matches.isEmpty() ? null : matches.get(matches.size() - 1);
+        Match run = matches.isEmpty() ? null : matches.getLast();
         if (run != null && run.a0() == i && run.b0() == j) {
           matches.set(matches.size() - 1, new Match(i - 1, run.a1(), j - 1, run.b1()));
         } else {

@@ -86,16 +86,12 @@ final class JsonLibrary {
 
   private void write(StringBuilder out, Object value, int depth) {
     lua.step();
-    if (value instanceof LuaTable table) {
-      table(out, table, depth);
-    } else if (value instanceof String text) {
-      ScriptHeapGuard.append(out, quoted(text));
-    } else if (value instanceof Double number) {
-      ScriptHeapGuard.append(out, number(number));
-    } else if (value instanceof LuaFunction) {
-      throw encodeError(value, "type not supported");
-    } else {
-      ScriptHeapGuard.append(out, value instanceof Boolean ? value.toString() : "null");
+    switch (value) {
+      case LuaTable table -> table(out, table, depth);
+      case String text -> ScriptHeapGuard.append(out, quoted(text));
+      case Double number -> ScriptHeapGuard.append(out, number(number));
+      case LuaFunction _ -> throw encodeError(value, "type not supported");
+      default -> ScriptHeapGuard.append(out, value instanceof Boolean ? value.toString() : "null");
     }
   }
 

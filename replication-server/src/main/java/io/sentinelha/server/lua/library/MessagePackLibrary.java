@@ -49,19 +49,18 @@ final class MessagePackLibrary {
 
   private void write(Object value, int depth) {
     lua.step();
-    if (value instanceof String text) {
-      if (text.length() < 32) {
-        code(0xa0 + text.length());
-      } else {
-        sized(0xd9, 1, text.length());
+    switch (value) {
+      case String text -> {
+        if (text.length() < 32) {
+          code(0xa0 + text.length());
+        } else {
+          sized(0xd9, 1, text.length());
+        }
+        ScriptHeapGuard.append(out, text);
       }
-      ScriptHeapGuard.append(out, text);
-    } else if (value instanceof Double number) {
-      number(number);
-    } else if (value instanceof LuaTable table && depth < MAX_DEPTH) {
-      table(table, depth + 1);
-    } else {
-      code(value instanceof Boolean flag ? (flag ? 0xc3 : 0xc2) : 0xc0);
+      case Double number -> number(number);
+      case LuaTable table when depth < MAX_DEPTH -> table(table, depth + 1);
+      default -> code(value instanceof Boolean flag ? (flag ? 0xc3 : 0xc2) : 0xc0);
     }
   }
 

@@ -119,7 +119,7 @@ record StringLibrary(LuaState lua) {
     String text = a.text(1);
     LuaPattern match =
         new LuaPattern(lua, (a.text(2).startsWith("^") ? "%" : "") + a.text(2), text, 0);
-    return unused -> match.find() ? match.results() : results();
+    return _ -> match.find() ? match.results() : results();
   }
 
   private Object substitute(LuaArguments a) {

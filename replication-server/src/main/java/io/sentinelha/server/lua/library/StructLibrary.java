@@ -140,7 +140,7 @@ final class StructLibrary {
       size = data.indexOf('\0', at) + 1 - at;
       LuaError.require(size > 0, "unfinished string in data");
     } else if (option == 'c' && size == 0) {
-      Double length = values.isEmpty() ? null : LuaValues.number(values.remove(values.size() - 1));
+      Double length = values.isEmpty() ? null : LuaValues.number(values.removeLast());
       if (length == null) {
         throw new LuaError("format 'c0' needs a previous size");
       }

@@ -28,6 +28,8 @@ record CollectionAofEncoder(CommandOutput out, Slice key) {
     return Slice.of(text.getBytes(ISO_8859_1));
   }
 
+  @SuppressWarnings(
+      "IfChainToSwitch") // A pattern switch is linked on first use, while clients wait.
   void write(Value value) throws IOException {
     if (value instanceof HashValue hash) {
       write(hash);

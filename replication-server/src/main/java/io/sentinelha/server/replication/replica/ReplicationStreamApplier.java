@@ -181,6 +181,7 @@ public final class ReplicationStreamApplier {
     return done;
   }
 
+  @SuppressWarnings("ReferenceEquality") // The bytes may already be in the buffer.
   private void bufferRest(byte[] bytes, int counted, int at, int end) {
     if (counted == end) {
       buffer = buffer.length > RETAINED_BUFFER_BYTES ? NONE : buffer;

@@ -84,7 +84,7 @@ final class SizeClass {
       }
     }
     while (capacity - end > perPage + perPage / 2) {
-      source.release(pages.remove(pages.size() - 1));
+      source.release(pages.removeLast());
       capacity -= perPage;
     }
   }

@@ -85,6 +85,7 @@ final class RankLeaf extends RankNode {
   }
 
   /** Finds an item among equal scores by identity, which avoids reading the others. */
+  @SuppressWarnings("ReferenceEquality") // The caller has the stored array itself.
   private int indexOf(double score, byte[] item) {
     for (int at = firstNotBelow(scores, 0, size, score); at < size && scores[at] == score; at++) {
       if (item(at) == item) {

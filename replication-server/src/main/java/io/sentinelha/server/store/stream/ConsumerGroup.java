@@ -131,6 +131,7 @@ public final class ConsumerGroup {
     }
   }
 
+  @SuppressWarnings("ReferenceEquality") // An owner token has only an identity.
   private @Nullable StreamConsumer consumerToChange(Slice consumerName) {
     StreamConsumer consumer = consumers.get(consumerName);
     if (consumer == null || consumer.owner == owner) {

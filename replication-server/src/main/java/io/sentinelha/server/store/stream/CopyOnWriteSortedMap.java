@@ -283,6 +283,7 @@ final class CopyOnWriteSortedMap<K, V> {
     }
   }
 
+  @SuppressWarnings("ReferenceEquality") // An owner token has only an identity.
   private Chunk writable(int c) {
     Chunk chunk = chunks[c];
     if (chunk.owner != owner) {

@@ -207,6 +207,7 @@ public final class StreamValue implements Value {
   }
 
   /** Changes a node, or its copy if it is shared, and accounts for the memory. */
+  @SuppressWarnings("ReferenceEquality") // An owner token has only an identity.
   private void change(StreamNode node, Consumer<StreamNode> change) {
     StreamNode owned = node;
     bytes -= node.memory();
@@ -342,6 +343,7 @@ public final class StreamValue implements Value {
   }
 
   /** Returns a group for writing, valid until the stream is next frozen. */
+  @SuppressWarnings("ReferenceEquality") // An owner token has only an identity.
   public @Nullable ConsumerGroup groupToChange(Slice name) {
     ConsumerGroup group = groups.get(name);
     if (group == null || group.owner == ownerToken) {

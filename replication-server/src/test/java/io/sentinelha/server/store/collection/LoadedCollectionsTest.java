@@ -47,8 +47,7 @@ final class LoadedCollectionsTest {
       byte[] name = member(random.nextInt(size)).toArray();
       double score = random.nextInt(size);
       for (ZsetValue zset : List.of(built, expected)) {
-        var unused =
-            i % 4 == 0 ? zset.put(score, Slice.of(name)) : zset.remove(name, 0, name.length);
+        var _ = i % 4 == 0 ? zset.put(score, Slice.of(name)) : zset.remove(name, 0, name.length);
       }
     }
     assertThat(content(built)).isEqualTo(content(expected));

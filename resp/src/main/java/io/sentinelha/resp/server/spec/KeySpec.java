@@ -133,7 +133,7 @@ public record KeySpec(
       }
       found.add(i);
     }
-    return found;
+    return List.copyOf(found);
   }
 
   private @Nullable List<Integer> counted(Args args, int first) {

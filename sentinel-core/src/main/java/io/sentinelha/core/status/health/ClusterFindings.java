@@ -67,7 +67,7 @@ public final class ClusterFindings {
           FindingCode.DISCOVERY.advice(
               "cannot discover new members: " + discoveryError, "check the cluster.* settings"));
     }
-    return found;
+    return List.copyOf(found);
   }
 
   private static Finding outside(

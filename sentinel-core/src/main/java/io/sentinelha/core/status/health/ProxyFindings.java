@@ -42,7 +42,7 @@ public final class ProxyFindings {
             .ifPresent(finding -> found.add(finding.about(proxy.address())));
       }
     }
-    return found;
+    return List.copyOf(found);
   }
 
   private static Optional<Finding> unreachable(String who, ProxyHealth health) {

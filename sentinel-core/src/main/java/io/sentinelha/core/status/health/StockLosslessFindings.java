@@ -59,7 +59,7 @@ public record StockLosslessFindings(
     bypass().ifPresent(found::add);
     master.nodes().forEach(node -> start(node).ifPresent(found::add));
     replicas().ifPresent(found::add);
-    return found;
+    return List.copyOf(found);
   }
 
   /** A group that has never had a proxy may be meant for clients that send WAIT. */

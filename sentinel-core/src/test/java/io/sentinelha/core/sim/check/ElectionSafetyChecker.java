@@ -122,7 +122,7 @@ public final class ElectionSafetyChecker implements SimulationObserver {
     SimulatedSentinel other = leaders.putIfAbsent(new Term(group, epoch), who);
     require(
         other == null,
-        other == who ? "nobody is elected twice in one epoch" : "one leader for each epoch",
+        who.equals(other) ? "nobody is elected twice in one epoch" : "one leader for each epoch",
         () -> who + " is elected for " + group + " in epoch " + epoch + " after " + other);
     require(
         isForced(who, group)
@@ -170,7 +170,7 @@ public final class ElectionSafetyChecker implements SimulationObserver {
     PromotionCommand earlier = orders.putIfAbsent(new Term(node.group, epoch), now);
     lastOrders.putIfAbsent(new Subject(who.index, node.group), now);
     require(
-        earlier == null || (earlier.leader == who && earlier.node == node),
+        earlier == null || (earlier.leader.equals(who) && earlier.node.equals(node)),
         "one promotion for each epoch",
         () -> who + " promotes " + node + " in epoch " + epoch + " after " + earlier);
   }
@@ -184,7 +184,7 @@ public final class ElectionSafetyChecker implements SimulationObserver {
         orders.putIfAbsent(
             new Term(group, epoch), new PromotionCommand(who, node, world.scheduler.now(), true));
     require(
-        earlier == null || (earlier.leader == who && earlier.node == node),
+        earlier == null || (earlier.leader.equals(who) && earlier.node.equals(node)),
         "one promotion for each epoch",
         () -> who + " affirms " + node + " in epoch " + epoch + " after " + earlier);
   }

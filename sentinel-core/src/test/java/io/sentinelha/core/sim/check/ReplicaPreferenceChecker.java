@@ -54,7 +54,7 @@ public final class ReplicaPreferenceChecker implements SimulationObserver {
 
   @Override
   public void started(SimulatedSentinel who, DurableState loaded) {
-    markedDownAt.keySet().removeIf(observation -> observation.by == who);
+    markedDownAt.keySet().removeIf(observation -> observation.by.equals(who));
   }
 
   @Override

@@ -264,7 +264,7 @@ public final class RedisSentinel extends SimulatedSentinel {
         .filter(m -> m.stage == RedisMasterState.Stage.UPDATE)
         .forEach(ready::add);
     if (!ready.isEmpty()) {
-      RedisMasterState last = ready.get(ready.size() - 1);
+      RedisMasterState last = ready.getLast();
       RedisInstanceState promoted = last.promoted;
       if (promoted != null) {
         moveTo(last, promoted.address);
@@ -385,20 +385,22 @@ public final class RedisSentinel extends SimulatedSentinel {
   @Override
   protected void handle(SimulatedConnection from, LinkRequest request) {
     long attempt = from.attempt();
-    if (request instanceof LinkRequest.Ping) {
-      from.toClient(new Event.PingAnswered(from.link(), attempt, Event.PingReply.PONG));
-    } else if (request instanceof LinkRequest.Info) {
-      from.toClient(new Event.InfoAnswered(from.link(), attempt, Optional.of(NodeInfo.parse(""))));
-    } else if (request instanceof LinkRequest.Hello hello) {
-      onHello(hello.payload());
-      from.toClient(new Event.HelloAnswered(from.link(), attempt, hello.masterId(), true));
-    } else if (request instanceof LinkRequest.IsDown question) {
-      answer(from, question, gossip.answerDownQuery(question));
-    } else if (request instanceof LinkRequest.SendSummary unknown) {
-      from.toClient(
-          new Event.SummaryAnswered(from.link(), attempt, unknown.masterId(), Optional.empty()));
-    } else {
-      throw new AssertionError("unexpected request to a Redis Sentinel:  " + request);
+    switch (request) {
+      case LinkRequest.Ping _ ->
+          from.toClient(new Event.PingAnswered(from.link(), attempt, Event.PingReply.PONG));
+      case LinkRequest.Info _ ->
+          from.toClient(
+              new Event.InfoAnswered(from.link(), attempt, Optional.of(NodeInfo.parse(""))));
+      case LinkRequest.Hello hello -> {
+        onHello(hello.payload());
+        from.toClient(new Event.HelloAnswered(from.link(), attempt, hello.masterId(), true));
+      }
+      case LinkRequest.IsDown question -> answer(from, question, gossip.answerDownQuery(question));
+      case LinkRequest.SendSummary unknown ->
+          from.toClient(
+              new Event.SummaryAnswered(
+                  from.link(), attempt, unknown.masterId(), Optional.empty()));
+      default -> throw new AssertionError("unexpected request to a Redis Sentinel:  " + request);
     }
   }
 

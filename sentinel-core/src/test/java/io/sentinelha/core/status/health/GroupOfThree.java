@@ -81,10 +81,10 @@ public final class GroupOfThree {
 
   /** Adds a connected supervisor on the node's machine, which never answers a PING. */
   GroupOfThree withSupervisorOn(Endpoint node) {
-    String hello = "%s,26379,%s,0,%s,%s,6379,0";
     engine.feed(
         new Event.HelloTold(
-            hello.formatted(node.host(), "b".repeat(40), EngineFixture.NAME, MASTER.host())));
+            "%s,26379,%s,0,%s,%s,6379,0"
+                .formatted(node.host(), "b".repeat(40), EngineFixture.NAME, MASTER.host())));
     engine.connect(new Endpoint(node.host(), 26379));
     return this;
   }

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 final class ServerViews {
 
   private static final Comparator<View> NEWEST_FIRST =
-      Comparator.comparing(View::term).thenComparing(View::version).reversed();
+      Comparator.comparing(View::term).thenComparingLong(View::version).reversed();
 
   private ServerViews() {}
 

@@ -153,6 +153,6 @@ public final class HostNameCache {
         used.put(at.host(), address);
       }
     });
-    return used;
+    return Collections.unmodifiableMap(used);
   }
 }

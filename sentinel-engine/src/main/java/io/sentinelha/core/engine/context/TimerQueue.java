@@ -72,10 +72,11 @@ public final class TimerQueue {
     return heap.isEmpty() ? Long.MAX_VALUE : heap.get(0).deadline;
   }
 
+  @SuppressWarnings("ReferenceEquality") // Each entry has its own place in the heap.
   private void remove(Schedulable scheduled) {
     int hole = scheduled.heapIndex;
     scheduled.heapIndex = -1;
-    Schedulable last = heap.remove(heap.size() - 1);
+    Schedulable last = heap.removeLast();
     if (last != scheduled) {
       last.heapIndex = hole;
       heap.set(hole, last);

@@ -15,6 +15,7 @@ import io.sentinelha.core.engine.model.MonitoredMaster;
  */
 public record FailoverStages(EngineContext ctx, MonitoredMaster master, ModeSteps mode) {
 
+  @SuppressWarnings("ReferenceEquality") // Each step makes a new state, which may be an equal one.
   public void run() {
     Failover before;
     do {

@@ -101,7 +101,8 @@ public final class ReplicaData {
       doubts.add(Doubt.FULL_SYNC);
     }
     if (r.awaitsSource()) {
-      return doubts; // As the head, it would erase no other node before it has synced from the
+      return Collections.unmodifiableSet(
+          doubts); // As the head, it would erase no other node before it has synced from the
       // source.
     }
     if (r.info().wasNeverSynced()) {
@@ -110,7 +111,7 @@ public final class ReplicaData {
     if (c.groupData().history().isPresent() && !r.data().hasIdOf(c.groupData())) {
       doubts.add(Doubt.OTHER_HISTORY);
     }
-    return doubts;
+    return Collections.unmodifiableSet(doubts);
   }
 
   /** Whether an operator, or a leader that then failed, has promoted it during this outage. */

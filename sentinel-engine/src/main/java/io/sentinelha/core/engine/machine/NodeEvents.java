@@ -32,24 +32,29 @@ record NodeEvents(
   private static final long REQUESTED_HELLO_MILLIS = 50;
 
   void handle(Event.OfConnection event) {
-    if (event instanceof Event.ChannelOpened e) {
-      opened(e);
-    } else if (event instanceof Event.ChannelClosed e) {
-      node.link.closed(e.kind(), e.cause());
-      master.scheduleEvaluation();
-    } else if (event instanceof Event.HelloHeard e) {
-      node.link.receivedOnPubsub(ctx.now);
-      new AddressReuse(ctx, registry, master).helloReceived(node, e.payload());
-      new HelloHandler(ctx, registry).receiveThrough(master, e.payload());
-    } else if (event instanceof Event.HelloRequested) {
-      node.hello.request(ctx.now + REQUESTED_HELLO_MILLIS);
-      master.wakeBy(ctx.now + REQUESTED_HELLO_MILLIS);
-    } else if (event instanceof Event.PrimaryLeaves e) {
-      node.link.receivedOnPubsub(ctx.now);
-      new Switchover(ctx, master).handOver(node, e.farewell());
-    } else {
-      node.link.answered();
-      replied(event);
+    switch (event) {
+      case Event.ChannelOpened e -> opened(e);
+      case Event.ChannelClosed e -> {
+        node.link.closed(e.kind(), e.cause());
+        master.scheduleEvaluation();
+      }
+      case Event.HelloHeard e -> {
+        node.link.receivedOnPubsub(ctx.now);
+        new AddressReuse(ctx, registry, master).helloReceived(node, e.payload());
+        new HelloHandler(ctx, registry).receiveThrough(master, e.payload());
+      }
+      case Event.HelloRequested _ -> {
+        node.hello.request(ctx.now + REQUESTED_HELLO_MILLIS);
+        master.wakeBy(ctx.now + REQUESTED_HELLO_MILLIS);
+      }
+      case Event.PrimaryLeaves e -> {
+        node.link.receivedOnPubsub(ctx.now);
+        new Switchover(ctx, master).handOver(node, e.farewell());
+      }
+      default -> {
+        node.link.answered();
+        replied(event);
+      }
     }
   }
 
@@ -65,31 +70,35 @@ record NodeEvents(
   }
 
   private void replied(Event.OfConnection event) {
-    if (event instanceof Event.PingAnswered e) {
-      pingAnswered(e.reply());
-    } else if (event instanceof Event.HelloAnswered e) {
-      node.link.pingSubstituteAnswered(e.accepted());
-      long period = PollIntervals.hello(ctx, registry.nodes().count());
-      master.heartbeatAnswered(node.link, node.isDown());
-      master.wakeBy(
-          node.hello.answered(ctx, e.accepted() ? period : Math.min(period, REFUSED_HELLO_MILLIS)));
-    } else if (event instanceof Event.InfoAnswered e) {
-      node.infoAnswered();
-      e.info().ifPresent(this::infoAnswered);
-      master.scheduleEvaluation();
-    } else if (event instanceof Event.GuardRead e) {
-      node.guardPoll.inFlight = false;
-      e.guard().ifPresent(guard -> new GuardEnforcer(ctx, master).read(node, guard));
-      master.scheduleEvaluation();
-
-    } else if (event instanceof Event.RoleChangeAnswered e) {
-      node.roleChangeAnswered(e.error().isPresent());
-      e.error().ifPresent(why -> new ReplicaPromotion(ctx, master).refused(node, why));
-    } else if (event instanceof Event.WritesPaused e) {
-      node.pause.answered(e.error(), ctx.now);
-      new MasterDrain(ctx, master).answered(node, e.error());
-    } else {
-      master.protocolListeners().forEach(listener -> listener.nodeReplied(node, event));
+    switch (event) {
+      case Event.PingAnswered e -> pingAnswered(e.reply());
+      case Event.HelloAnswered e -> {
+        node.link.pingSubstituteAnswered(e.accepted());
+        long period = PollIntervals.hello(ctx, registry.nodes().count());
+        master.heartbeatAnswered(node.link, node.isDown());
+        master.wakeBy(
+            node.hello.answered(
+                ctx, e.accepted() ? period : Math.min(period, REFUSED_HELLO_MILLIS)));
+      }
+      case Event.InfoAnswered e -> {
+        node.infoAnswered();
+        e.info().ifPresent(this::infoAnswered);
+        master.scheduleEvaluation();
+      }
+      case Event.GuardRead e -> {
+        node.guardPoll.inFlight = false;
+        e.guard().ifPresent(guard -> new GuardEnforcer(ctx, master).read(node, guard));
+        master.scheduleEvaluation();
+      }
+      case Event.RoleChangeAnswered e -> {
+        node.roleChangeAnswered(e.error().isPresent());
+        e.error().ifPresent(why -> new ReplicaPromotion(ctx, master).refused(node, why));
+      }
+      case Event.WritesPaused e -> {
+        node.pause.answered(e.error(), ctx.now);
+        new MasterDrain(ctx, master).answered(node, e.error());
+      }
+      default -> master.protocolListeners().forEach(listener -> listener.nodeReplied(node, event));
     }
   }
 

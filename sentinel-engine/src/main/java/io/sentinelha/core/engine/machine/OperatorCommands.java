@@ -43,61 +43,51 @@ record OperatorCommands(EngineContext ctx, MasterRegistry registry) {
   private static final String NO_SUCH_MASTER = "ERR No such master with that name";
 
   void execute(Event event) {
-    if (event instanceof Event.Started) {
-      start();
-    } else if (event instanceof Event.Monitor e) {
-      monitor(e);
-    } else if (event instanceof Event.Remove e) {
-      remove(e);
-    } else if (event instanceof Event.Set e) {
-      set(e);
-    } else if (event instanceof Event.Reset e) {
-      reset(e);
-    } else if (event instanceof Event.ForceFailover e) {
-      failOver(e.requestId(), e.name(), e);
-    } else if (event instanceof Event.HandOver e) {
-      failOver(e.requestId(), e.name(), e);
-    } else if (event instanceof Event.Switchover e) {
-      failOver(e.requestId(), e.name(), e);
-    } else if (event instanceof Event.PauseFailovers e) {
-      find(e.requestId(), e.name()).ifPresent(m -> new FailoverPauses(ctx, m).apply(e));
-    } else if (event instanceof Event.RemoveNode e) {
-      find(e.requestId(), e.name()).ifPresent(m -> new RemovalHandler(ctx, m).execute(e));
-    } else if (event instanceof Event.RemovalsTold e) {
-      find(e.requestId(), e.name()).ifPresent(m -> new RemovalTracker(ctx, m).merge(e));
-    } else if (event instanceof Event.SummaryReceived e) {
-      find(e.requestId(), e.name())
-          .ifPresent(m -> m.protocolListeners().forEach(listener -> listener.summaryReceived(e)));
-    } else if (event instanceof Event.ChangeGroupRole e) {
-      findIdle(e.requestId(), e.name()).ifPresent(m -> new ModeChange(ctx, m).begin(e));
-    } else if (event instanceof Event.ConsentGiven e) {
-      find(e.requestId(), e.name()).ifPresent(m -> new ModeRecords(ctx, m).consent(e));
-    } else if (event instanceof Event.RoleTold e) {
-      find(e.requestId(), e.name()).ifPresent(m -> new ModeRecords(ctx, m).told(e));
-    } else if (event instanceof Event.HoldProxies e) {
-      findIdle(e.requestId(), e.name()).ifPresent(m -> new ProxyCoordinator(ctx, m).hold(e));
-    } else if (event instanceof Event.RestoreGroup e) {
-      find(e.requestId(), e.name()).ifPresent(m -> new GroupRestoration(ctx, m).apply(e));
-    } else if (event instanceof Event.FlushConfig e) {
-      ctx.answerWhenSaved(e.requestId());
-    } else if (event instanceof Event.ChangeIdentity e) {
-      changeIdentity(e);
-    } else if (event instanceof Event.Retune e) {
-      e.periods().forEach(ctx.tuning::set);
-      registry.masters().forEach(MonitoredMaster::scheduleEvaluation);
-      ctx.answer(e.requestId(), EngineReply.OK);
-    } else if (event instanceof Event.SimulateFailure e) {
-      ctx.crashAfterElection = e.afterElection();
-      ctx.crashAfterPromotion = e.afterPromotion();
-      ctx.answer(e.requestId(), EngineReply.OK);
-    } else if (event instanceof Event.LookedUp e) {
-      lookedUp(e);
-    } else if (event instanceof Event.Refresh e) {
-      refresh(e);
-    } else if (event instanceof Event.Voters e) {
-      voters(e.electorate());
-    } else {
-      throw new AssertionError("no handler for " + event);
+    switch (event) {
+      case Event.Started _ -> start();
+      case Event.Monitor e -> monitor(e);
+      case Event.Remove e -> remove(e);
+      case Event.Set e -> set(e);
+      case Event.Reset e -> reset(e);
+      case Event.ForceFailover e -> failOver(e.requestId(), e.name(), e);
+      case Event.HandOver e -> failOver(e.requestId(), e.name(), e);
+      case Event.Switchover e -> failOver(e.requestId(), e.name(), e);
+      case Event.PauseFailovers e ->
+          find(e.requestId(), e.name()).ifPresent(m -> new FailoverPauses(ctx, m).apply(e));
+      case Event.RemoveNode e ->
+          find(e.requestId(), e.name()).ifPresent(m -> new RemovalHandler(ctx, m).execute(e));
+      case Event.RemovalsTold e ->
+          find(e.requestId(), e.name()).ifPresent(m -> new RemovalTracker(ctx, m).merge(e));
+      case Event.SummaryReceived e ->
+          find(e.requestId(), e.name())
+              .ifPresent(
+                  m -> m.protocolListeners().forEach(listener -> listener.summaryReceived(e)));
+      case Event.ChangeGroupRole e ->
+          findIdle(e.requestId(), e.name()).ifPresent(m -> new ModeChange(ctx, m).begin(e));
+      case Event.ConsentGiven e ->
+          find(e.requestId(), e.name()).ifPresent(m -> new ModeRecords(ctx, m).consent(e));
+      case Event.RoleTold e ->
+          find(e.requestId(), e.name()).ifPresent(m -> new ModeRecords(ctx, m).told(e));
+      case Event.HoldProxies e ->
+          findIdle(e.requestId(), e.name()).ifPresent(m -> new ProxyCoordinator(ctx, m).hold(e));
+      case Event.RestoreGroup e ->
+          find(e.requestId(), e.name()).ifPresent(m -> new GroupRestoration(ctx, m).apply(e));
+      case Event.FlushConfig e -> ctx.answerWhenSaved(e.requestId());
+      case Event.ChangeIdentity e -> changeIdentity(e);
+      case Event.Retune e -> {
+        e.periods().forEach(ctx.tuning::set);
+        registry.masters().forEach(MonitoredMaster::scheduleEvaluation);
+        ctx.answer(e.requestId(), EngineReply.OK);
+      }
+      case Event.SimulateFailure e -> {
+        ctx.crashAfterElection = e.afterElection();
+        ctx.crashAfterPromotion = e.afterPromotion();
+        ctx.answer(e.requestId(), EngineReply.OK);
+      }
+      case Event.LookedUp e -> lookedUp(e);
+      case Event.Refresh e -> refresh(e);
+      case Event.Voters e -> voters(e.electorate());
+      default -> throw new AssertionError("no handler for " + event);
     }
   }
 

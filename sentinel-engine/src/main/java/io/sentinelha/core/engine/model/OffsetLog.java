@@ -29,7 +29,7 @@ public record OffsetLog(String stream, List<Sample> samples) {
   public OffsetLog with(History master, long at, long keptMillis) {
     List<Sample> kept = new ArrayList<>(stream.equals(master.id()) ? samples : List.of());
     kept.removeIf(sample -> sample.at < at - keptMillis);
-    if (kept.isEmpty() || at - kept.get(kept.size() - 1).at >= keptMillis / MAX_SAMPLES) {
+    if (kept.isEmpty() || at - kept.getLast().at >= keptMillis / MAX_SAMPLES) {
       kept.add(new Sample(at, master.offset()));
     }
     return new OffsetLog(master.id(), kept);

@@ -5,6 +5,7 @@ import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MonitoredMaster;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +27,7 @@ record DuplicateNodes(EngineContext ctx, MonitoredMaster master) {
           node.address,
           (first, next) -> !first.equals(current) && ctx.names.isSuperseded(first) ? next : first);
     }
-    return known;
+    return Collections.unmodifiableMap(known);
   }
 
   /** Removes replicas whose address resolves to another node in {@link #byResolvedAddress}. */
