@@ -58,7 +58,7 @@
     <awaitility.version>4.4.1</awaitility.version>
     <errorprone.version>2.54.0</errorprone.version>
     <google-java-format.version>2.0.0</google-java-format.version>
-    <jackson.version>2.23.1</jackson.version>
+    <jackson.version>3.3.1</jackson.version>
     <jedis.version>8.0.2</jedis.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
@@ -157,7 +157,7 @@
         <version>${lettuce.version}</version>
       </dependency>
       <dependency>
-        <groupId>com.fasterxml.jackson.core</groupId>
+        <groupId>tools.jackson.core</groupId>
         <artifactId>jackson-databind</artifactId>
         <version>${jackson.version}</version>
       </dependency>
@@ -441,7 +441,7 @@
                     <ignored>io.netty:netty-transport</ignored>
                     <ignored>io.netty:netty-transport-native-unix-common</ignored>
                     <ignored>com.fasterxml.jackson.core:jackson-annotations</ignored>
-                    <ignored>com.fasterxml.jackson.core:jackson-core</ignored>
+                    <ignored>tools.jackson.core:jackson-core</ignored>
                     <ignored>ch.qos.logback:logback-core</ignored>
                     <ignored>io.micrometer:micrometer-core</ignored>
                     <ignored>io.prometheus</ignored>

@@ -2,8 +2,6 @@ package io.sentinelha.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.sentinelha.testkit.FreePorts;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -11,6 +9,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Tests the output of explain and history for given failover records. */
 final class ExplainTest {
@@ -140,8 +140,8 @@ final class ExplainTest {
     try (FakeSupervisor leader =
         telling(String.format(LEADER, "1"), List.of(Integer.toString(FreePorts.next())))) {
       JsonNode document = new ObjectMapper().readTree(explain(leader, "--json").out());
-      assertThat(document.path("kind").asText()).isEqualTo("FailoverExplanation");
-      assertThat(document.path("id").asText()).isEqualTo("orders:7");
+      assertThat(document.path("kind").asString()).isEqualTo("FailoverExplanation");
+      assertThat(document.path("id").asString()).isEqualTo("orders:7");
       assertThat(document.path("accounts")).hasSize(1);
       assertThat(document.path("silent")).hasSize(1);
     }

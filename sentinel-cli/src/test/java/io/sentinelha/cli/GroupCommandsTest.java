@@ -3,8 +3,6 @@ package io.sentinelha.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.sentinelha.cli.daemon.SupervisorDaemon;
 import io.sentinelha.core.config.ConfigFile;
 import io.sentinelha.core.config.ConfigSource;
@@ -27,6 +25,8 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Runs the commands that change a group against supervisors and data servers in this JVM. */
 final class GroupCommandsTest {
@@ -235,7 +235,7 @@ final class GroupCommandsTest {
         .contains("shop.a: quorum", "shop.b: quorum")
         .doesNotContain("blog");
     assertThat(json.readTree(run("status shop.* --json -p " + port).out()).findPath("masters"))
-        .extracting(group -> group.path("name").asText())
+        .extracting(group -> group.path("name").asString())
         .containsExactlyInAnyOrder("shop.a", "shop.b");
     assertThat(run("doctor *.a -p " + port).out())
         .contains("shop.a", "blog.a")
@@ -257,8 +257,8 @@ final class GroupCommandsTest {
 
     JsonNode doctor = new ObjectMapper().readTree(run("doctor --json -p " + port).out());
 
-    assertThat(doctor.path("notes").findValuesAsText("code")).containsExactly("early-full-sync");
-    assertThat(doctor.path("items").findValuesAsText("code")).doesNotContain("early-full-sync");
+    assertThat(doctor.path("notes").findValuesAsString("code")).containsExactly("early-full-sync");
+    assertThat(doctor.path("items").findValuesAsString("code")).doesNotContain("early-full-sync");
     assertThat(run("what-if --json -p " + port).out()).doesNotContain("early-full-sync");
   }
 

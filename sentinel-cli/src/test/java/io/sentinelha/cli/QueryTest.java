@@ -2,8 +2,6 @@ package io.sentinelha.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.sentinelha.testkit.FreePorts;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +11,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Tests client commands against a stub supervisor. */
 final class QueryTest {
@@ -82,11 +82,11 @@ final class QueryTest {
   void whatIfCoversAllMastersUnlessOneIsNamed() throws Exception {
     CliResult outcome = ask("what-if", "--json");
     JsonNode document = new ObjectMapper().readTree(outcome.out());
-    assertThat(document.get("kind").asText()).isEqualTo("ForecastList");
+    assertThat(document.get("kind").asString()).isEqualTo("ForecastList");
     assertThat(document.get("items")).hasSize(1);
     JsonNode forecast = document.get("items").get(0);
-    assertThat(forecast.get("outcome").asText()).isEqualTo("no-agreement");
-    assertThat(forecast.get("replicas").get(0).get("verdict").asText()).isEqualTo("chosen");
+    assertThat(forecast.get("outcome").asString()).isEqualTo("no-agreement");
+    assertThat(forecast.get("replicas").get(0).get("verdict").asString()).isEqualTo("chosen");
   }
 
   @Test
@@ -148,9 +148,9 @@ final class QueryTest {
   void prestopPrintsTheSwitchedMastersAsJson() throws Exception {
     ObjectMapper json = new ObjectMapper();
     JsonNode master = json.readTree(ask("prestop", "--node", "127.0.0.1:6379", "--json").out());
-    assertThat(master.get("kind").asText()).isEqualTo("Prestop");
-    assertThat(master.get("node").asText()).isEqualTo("127.0.0.1:6379");
-    assertThat(master.get("switched")).extracting(JsonNode::asText).containsExactly("orders");
+    assertThat(master.get("kind").asString()).isEqualTo("Prestop");
+    assertThat(master.get("node").asString()).isEqualTo("127.0.0.1:6379");
+    assertThat(master.get("switched")).extracting(JsonNode::asString).containsExactly("orders");
     JsonNode replica = json.readTree(ask("prestop", "--node", "127.0.0.1:6380", "--json").out());
     assertThat(replica.get("switched")).hasToString("[]");
   }
@@ -162,7 +162,7 @@ final class QueryTest {
         .isEqualTo("pause|orders|60|REASON|new racks\n");
     assertThat(ask("resume", "orders").out()).isEqualTo("resume|orders\n");
     JsonNode end = new ObjectMapper().readTree(ask("resume", "orders", "--json").out());
-    assertThat(end.get("answer").asText()).isEqualTo("resume|orders");
+    assertThat(end.get("answer").asString()).isEqualTo("resume|orders");
     assertThat(ask("pause", "nosuch").status()).isEqualTo(3);
   }
 
@@ -259,8 +259,8 @@ final class QueryTest {
   void aSwitchoverEndsWithTheNewAddress() throws Exception {
     JsonNode end =
         new ObjectMapper().readTree(ask("switchover", "orders", "--yes", "--json").out());
-    assertThat(end.get("kind").asText()).isEqualTo("Switchover");
-    assertThat(end.get("to").asText()).isEqualTo("127.0.0.1:6379");
+    assertThat(end.get("kind").asString()).isEqualTo("Switchover");
+    assertThat(end.get("to").asString()).isEqualTo("127.0.0.1:6379");
     assertThat(ask("switchover", "nosuch").status()).isEqualTo(3);
     assertThat(ask("switchover", "orders", "--to", "nowhere").status()).isEqualTo(2);
   }
@@ -277,11 +277,11 @@ final class QueryTest {
     CliResult outcome = ask((line + " --json").split(" "));
     assertThat(outcome.status()).as(outcome.err()).isZero();
     JsonNode document = new ObjectMapper().readTree(outcome.out());
-    assertThat(document.fieldNames()).toIterable().containsExactly("apiVersion", "kind", "items");
-    assertThat(document.get("apiVersion").asText()).isEqualTo("v1");
-    assertThat(document.get("kind").asText()).isEqualTo(kind);
+    assertThat(document.propertyNames()).containsExactly("apiVersion", "kind", "items");
+    assertThat(document.get("apiVersion").asString()).isEqualTo("v1");
+    assertThat(document.get("kind").asString()).isEqualTo(kind);
     assertThat(document.get("items")).hasSize(size);
-    assertThat(document.get("items").get(size - 1).get(field).asText()).isEqualTo(value);
+    assertThat(document.get("items").get(size - 1).get(field).asString()).isEqualTo(value);
   }
 
   @ParameterizedTest

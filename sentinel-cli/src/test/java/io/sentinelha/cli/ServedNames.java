@@ -2,8 +2,6 @@ package io.sentinelha.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.sentinelha.cli.daemon.SupervisorDaemon;
 import io.sentinelha.core.config.ConfigFile;
 import io.sentinelha.core.config.ConfigSource;
@@ -33,6 +31,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Runs a master, a replica, a supervisor and a proxy in this JVM, and lists the names that they

@@ -362,13 +362,14 @@ final class ArchitectureTest {
         .resideOutsideOfPackages(
             CORE + "config..",
             CORE + "history..",
+            CORE + "json..",
             CORE + "discovery..",
             CORE + "membership..",
             CORE + "recorder..",
             CORE + "status..")
         .should()
         .dependOnClassesThat()
-        .resideInAPackage("com.fasterxml..")
+        .resideInAnyPackage("tools.jackson..", "com.fasterxml..")
         .check(OURS);
   }
 

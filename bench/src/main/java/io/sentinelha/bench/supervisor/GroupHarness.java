@@ -2,8 +2,6 @@ package io.sentinelha.bench.supervisor;
 
 import static io.sentinelha.bench.support.Report.printf;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.sentinelha.bench.support.PeerProgram;
 import io.sentinelha.bench.support.PositiveIntConverter;
 import io.sentinelha.bench.support.RoundResult;
@@ -27,6 +25,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
+import tools.jackson.databind.ObjectMapper;
 
 /** The harness of the group benchmarks: shared options, and rounds that alternate contenders. */
 final class GroupHarness {
@@ -220,8 +219,7 @@ final class GroupHarness {
     }
   }
 
-  private static String json(Contender contender, int number, RoundResult round)
-      throws JsonProcessingException {
+  private static String json(Contender contender, int number, RoundResult round) {
     Map<String, Object> line = new LinkedHashMap<>();
     line.put("contender", contender.label());
     line.put("round", number);

@@ -2,8 +2,6 @@ package io.sentinelha.bench.supervisor;
 
 import static io.sentinelha.bench.support.Report.printf;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.sentinelha.bench.support.PositiveIntConverter;
 import io.sentinelha.bench.support.RunDirectories;
 import io.sentinelha.group.Await;
@@ -27,6 +25,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Benchmarks the cost of monitoring many healthy masters, against redis-sentinel. */
 @Command(
@@ -87,7 +87,7 @@ public final class ScaleBench implements Callable<Integer> {
         round++;
         ObjectNode cost = measure(contender, fakes, folder.resolve(contender + round));
         printf("%s%n", cost);
-        calm &= cost.path("false_alarms").asInt() == 0;
+        calm &= cost.path("false_alarms").asInt(0) == 0;
       }
     }
     return calm ? 0 : 1;

@@ -1,10 +1,10 @@
 package io.sentinelha.it.chaos;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.sentinelha.group.Await;
 import io.sentinelha.group.ContainerGroup;
 import io.sentinelha.group.ContainerNode;
 import io.sentinelha.group.SentinelWriter;
+import io.sentinelha.it.checker.JsonOutput;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -84,14 +84,13 @@ record ContainerFaults(
 
   private void stepClock(ContainerNode supervisor, int seconds) throws IOException {
     machines.setClock(supervisor, seconds);
-    ObjectMapper json = new ObjectMapper();
     Await.until(
         "the clock has stepped",
         WAIT_MILLIS,
         () -> {
           try (RespClient client = supervisor.connect()) {
             long reported =
-                json.readTree(RespClient.text(client.call("SENTINEL", "STATUS")))
+                JsonOutput.parse(RespClient.text(client.call("SENTINEL", "STATUS")))
                     .path("timeMillis")
                     .asLong();
             return Math.abs(reported - System.currentTimeMillis() - 1_000L * seconds) < 1_000;

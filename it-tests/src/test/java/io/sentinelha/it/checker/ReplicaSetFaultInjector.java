@@ -1,7 +1,5 @@
 package io.sentinelha.it.checker;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.time.Duration;
@@ -11,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import tools.jackson.databind.JsonNode;
 
 /** Executes one {@link ReplicaSetFault}, from a complete replica set to a complete replica set. */
 final class ReplicaSetFaultInjector {
@@ -190,7 +189,7 @@ final class ReplicaSetFaultInjector {
     int count = running().size();
     for (GroupProcess server : running()) {
       String status = RespClient.text(group.supervisorBeside(server).call("SENTINEL", "STATUS"));
-      JsonNode set = new ObjectMapper().readTree(status).findPath("replicaSet");
+      JsonNode set = JsonOutput.parse(status).findPath("replicaSet");
       if (set.path("members").size() != count
           || set.path("inSync").asInt() != count
           || !server.info("aof_rewrite_scheduled").equals("0")

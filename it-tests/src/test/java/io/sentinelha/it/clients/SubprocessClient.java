@@ -1,6 +1,5 @@
 package io.sentinelha.it.clients;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.sentinelha.group.GroupSettings;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -15,6 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Adapts a library that runs in a child process. The child reads one command per line and replies

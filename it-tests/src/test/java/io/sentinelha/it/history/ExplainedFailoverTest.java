@@ -2,8 +2,6 @@ package io.sentinelha.it.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.sentinelha.group.Await;
 import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.ServerProcess;
@@ -21,6 +19,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * After a failover, {@code explain} and {@code history} report the real leader, votes and replica.
@@ -101,7 +101,7 @@ final class ExplainedFailoverTest {
     assertThat(document.path("silent")).isEmpty();
     assertThat(document.path("accounts")).hasSize(group.supervisors().size());
     JsonNode account = document.path("accounts").get(0);
-    String epoch = account.path("epoch").asText();
+    String epoch = account.path("epoch").asString();
     Map<String, String> logged = new HashMap<>();
     for (ServerProcess supervisor : group.supervisors()) {
       String id = Query.text(supervisor.port, "SENTINEL", "MYID");
@@ -114,9 +114,9 @@ final class ExplainedFailoverTest {
     }
     int told = 0;
     for (JsonNode vote : account.path("votes")) {
-      if (vote.path("state").asText().equals("given")) {
-        String voter = vote.path("voter").asText();
-        assertThat(vote.path("candidate").asText()).isEqualTo(logged.get(voter));
+      if (vote.path("state").asString().equals("given")) {
+        String voter = vote.path("voter").asString();
+        assertThat(vote.path("candidate").asString()).isEqualTo(logged.get(voter));
         told++;
       }
     }
@@ -132,7 +132,7 @@ final class ExplainedFailoverTest {
           .containsEntry("new-address", "127.0.0.1:" + promoted);
       String id = String.valueOf(fields.get("id"));
       String json = RespClient.text(client.call("SENTINEL", "EXPLAIN", ProcessGroup.NAME, id));
-      assertThat(new ObjectMapper().readTree(json).path("id").asText()).isEqualTo(id);
+      assertThat(new ObjectMapper().readTree(json).path("id").asString()).isEqualTo(id);
       assertThat(client.call("SENTINEL", "EXPLAIN", ProcessGroup.NAME, "9999").toString())
           .as("an unknown id")
           .contains("Null");

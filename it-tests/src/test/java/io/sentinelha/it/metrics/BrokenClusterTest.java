@@ -3,7 +3,6 @@ package io.sentinelha.it.metrics;
 import static io.sentinelha.it.metrics.OperatorConsole.CRITICAL;
 import static io.sentinelha.it.metrics.OperatorConsole.WARNING;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.sentinelha.group.Ports;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.Product;
@@ -16,6 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Status, alerts and remedies for the faults of a supervisor cluster. */
 final class BrokenClusterTest {

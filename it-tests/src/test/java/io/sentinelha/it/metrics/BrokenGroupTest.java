@@ -8,7 +8,6 @@ import static io.sentinelha.it.metrics.OperatorConsole.WARNING;
 import static io.sentinelha.it.metrics.OperatorConsole.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.it.metrics.GroupFault.Harm;
 import io.sentinelha.it.metrics.GroupFault.Remedy;
@@ -25,6 +24,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import tools.jackson.databind.JsonNode;
 
 /**
  * For each fault of a real group, status, the page, the alerts and the dashboard agree, and the
@@ -80,7 +80,9 @@ final class BrokenGroupTest {
           assertTiles(fault, status, view.tiles());
           // A page has one supervisor's view, so it lacks what only a comparison reveals.
           String headline =
-              status.supervisors().findValuesAsText("code").contains(fault.code) ? fault.text : "";
+              status.supervisors().findValuesAsString("code").contains(fault.code)
+                  ? fault.text
+                  : "";
           assertThat(PageHeadline.of(status.supervisors(), group.console.directory()))
               .anyMatch(page -> page.tone().equals(severity) && page.text().contains(headline));
         });
@@ -96,8 +98,8 @@ final class BrokenGroupTest {
 
   private static void assertTiles(
       GroupFault fault, OperatorConsole.Status status, Map<String, String> tiles) {
-    List<String> writable = status.supervisors().findValuesAsText("writable");
-    List<String> possible = status.supervisors().findValuesAsText("failoverPossible");
+    List<String> writable = status.supervisors().findValuesAsString("writable");
+    List<String> possible = status.supervisors().findValuesAsString("failoverPossible");
     assertThat(tiles)
         .containsEntry(
             WRITES,

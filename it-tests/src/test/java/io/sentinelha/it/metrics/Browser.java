@@ -3,8 +3,6 @@ package io.sentinelha.it.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.sentinelha.group.Ports;
 import io.sentinelha.group.ServerProcess;
 import java.io.IOException;
@@ -18,6 +16,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Headless Chromium, through the WebDriver protocol. It can reach loopback only. */
 final class Browser implements AutoCloseable {
@@ -67,7 +67,7 @@ final class Browser implements AutoCloseable {
                                 "goog:loggingPrefs",
                                 Map.of("browser", "WARNING")))))
                 .path("sessionId")
-                .asText();
+                .asString();
   }
 
   void open(int port) throws IOException, InterruptedException {
@@ -75,8 +75,9 @@ final class Browser implements AutoCloseable {
   }
 
   String evaluate(String expression) throws IOException, InterruptedException {
-    return post("/execute/sync", Map.of("script", "return " + expression, "args", List.of()))
-        .asText();
+    JsonNode result =
+        post("/execute/sync", Map.of("script", "return " + expression, "args", List.of()));
+    return result.isNull() ? "null" : result.asString("");
   }
 
   void awaitText(String selector, String... parts) {
@@ -136,7 +137,7 @@ final class Browser implements AutoCloseable {
   }
 
   List<String> consoleErrors() throws IOException, InterruptedException {
-    return post("/se/log", Map.of("type", "browser")).findValuesAsText("message");
+    return post("/se/log", Map.of("type", "browser")).findValuesAsString("message");
   }
 
   private JsonNode devTools(String command, Map<String, ?> parameters)

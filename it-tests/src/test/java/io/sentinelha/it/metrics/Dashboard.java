@@ -1,12 +1,12 @@
 package io.sentinelha.it.metrics;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.sentinelha.it.CheckedCommand;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The shipped Grafana dashboard. */
 record Dashboard(JsonNode json) {
@@ -33,10 +33,10 @@ record Dashboard(JsonNode json) {
   Map<String, String> queries(String groups) {
     Map<String, String> all = new LinkedHashMap<>();
     panels()
-        .forEach(
-            panel -> all.put(panel.path("title").asText(), panel.at("/targets/0/expr").asText()));
+        .forEach(panel ->
+            all.put(panel.path("title").asString(), panel.at("/targets/0/expr").asString()));
     json.at("/annotations/list")
-        .forEach(mark -> all.put(mark.path("name").asText(), mark.path("expr").asText()));
+        .forEach(mark -> all.put(mark.path("name").asString(), mark.path("expr").asString()));
     all.replaceAll((title, query) ->
         query
             .replace("$job", "sentinel.*")
@@ -51,18 +51,18 @@ record Dashboard(JsonNode json) {
   String tile(String title, double value) {
     JsonNode field =
         panels().stream()
-            .filter(panel -> panel.path("title").asText().equals(title))
+            .filter(panel -> panel.path("title").asString().equals(title))
             .findFirst()
             .orElseThrow()
             .at("/fieldConfig/defaults");
     String colour = "";
     for (JsonNode step : field.at("/thresholds/steps")) {
       if (step.path("value").isNull() || value >= step.path("value").asDouble()) {
-        colour = step.path("color").asText();
+        colour = step.path("color").asString();
       }
     }
     return colour
         + ": "
-        + field.requiredAt("/mappings/0/options/" + (int) value + "/text").asText();
+        + field.requiredAt("/mappings/0/options/" + (int) value + "/text").asString();
   }
 }

@@ -7,7 +7,6 @@ import static io.sentinelha.it.metrics.Dashboard.SUPERVISORS;
 import static io.sentinelha.it.metrics.Dashboard.WRITES;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.sentinelha.testkit.SharesCores;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -20,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** The dashboard's structure, and what it shows for fleets and for missing data. */
 @SharesCores
@@ -141,7 +141,7 @@ final class DashboardTest {
 
   @Test
   void everyQueryFollowsTheSelectors() throws IOException {
-    for (String query : Dashboard.read().json().findValuesAsText("expr")) {
+    for (String query : Dashboard.read().json().findValuesAsString("expr")) {
       assertThat(SELECTOR.matcher(query).replaceAll("")).doesNotContain("sentinel");
       for (MatchResult selector : SELECTOR.matcher(query).results().toList()) {
         assertThat(selector.group()).containsPattern("job=~\"\\$(proxy_)?job\"");
@@ -163,20 +163,18 @@ final class DashboardTest {
     assertThat(panels).extracting(panel -> panel.required("title")).doesNotHaveDuplicates();
     assertThat(panels).flatMap(panel -> cells(panel.required("gridPos"))).doesNotHaveDuplicates();
     for (JsonNode panel : panels) {
-      assertThat(panel.fieldNames())
-          .toIterable()
+      assertThat(panel.propertyNames())
           .isSubsetOf(
               "id type title description gridPos datasource targets fieldConfig options transformations interval"
                   .split(" "));
-      assertThat(panel.path("type").asText()).isIn("stat", "table", "timeseries");
-      assertThat(panel.path("description").asText()).endsWith(".");
-      assertThat(panel.at("/datasource/uid").asText()).isEqualTo("${datasource}");
+      assertThat(panel.path("type").asString()).isIn("stat", "table", "timeseries");
+      assertThat(panel.path("description").asString()).endsWith(".");
+      assertThat(panel.at("/datasource/uid").asString()).isEqualTo("${datasource}");
       assertThat(panel.path("targets")).hasSize(1);
       // Over a range, a tile would keep the last value of a dead supervisor.
       assertThat(panel.at("/targets/0/instant").asBoolean())
-          .isNotEqualTo(panel.path("type").asText().equals("timeseries"));
-      assertThat(panel.at("/fieldConfig/defaults").fieldNames())
-          .toIterable()
+          .isNotEqualTo(panel.path("type").asString().equals("timeseries"));
+      assertThat(panel.at("/fieldConfig/defaults").propertyNames())
           .isSubsetOf("unit min decimals noValue color thresholds mappings custom".split(" "));
       for (JsonNode steps : panel.findValues("steps")) {
         assertThat(steps.at("/0/value").isNull()).isTrue();

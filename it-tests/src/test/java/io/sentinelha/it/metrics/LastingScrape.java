@@ -1,8 +1,5 @@
 package io.sentinelha.it.metrics;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.sentinelha.it.CheckedCommand;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -17,6 +14,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Evaluates queries and the shipped rules with promtool, as if one scrape of each target lasted.

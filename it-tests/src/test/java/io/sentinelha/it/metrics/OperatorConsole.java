@@ -6,10 +6,9 @@ import static io.sentinelha.it.metrics.Dashboard.WRITES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.sentinelha.cli.query.StatusCommand;
 import io.sentinelha.it.CheckedCommand;
+import io.sentinelha.it.checker.JsonOutput;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -21,6 +20,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.assertj.core.api.ThrowingConsumer;
 import org.awaitility.core.ThrowingRunnable;
 import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
 
 /**
  * What an operator has: {@code sentinel status}, the status page, the alerts, the dashboard, and a
@@ -34,8 +34,6 @@ record OperatorConsole(int port, List<Integer> metricsPorts, Path directory) {
   static final String NODE_PASSWORD = "for-nodes";
   static final String CRITICAL = "critical";
   static final String WARNING = "warning";
-
-  private static final ObjectMapper JSON = new ObjectMapper();
 
   /** The exit status, the findings and the replies of {@code sentinel status}. */
   record Status(int exit, JsonNode findings, JsonNode supervisors) {
@@ -65,7 +63,7 @@ record OperatorConsole(int port, List<Integer> metricsPorts, Path directory) {
             .setErr(new PrintWriter(err))
             .execute("--json", "-h", "127.0.0.1:" + port, "-a", SUPERVISOR_PASSWORD);
     assertThat(out.toString()).as(err.toString()).isNotEmpty();
-    JsonNode json = JSON.readTree(out.toString());
+    JsonNode json = JsonOutput.parse(out.toString());
     return new Status(exit, json.required("findings"), json.required("supervisors"));
   }
 
@@ -75,9 +73,9 @@ record OperatorConsole(int port, List<Integer> metricsPorts, Path directory) {
     eventually(() -> {
       Status status = status();
       JsonNode first = status.findings().path(0);
-      assertThat(first.path("code").asText()).as("%s", status).isEqualTo(code);
-      assertThat(first.path("text").asText()).contains(text).doesNotStartWith("as seen by");
-      assertThat(first.path("severity").asText()).isEqualTo(severity);
+      assertThat(first.path("code").asString()).as("%s", status).isEqualTo(code);
+      assertThat(first.path("text").asString()).contains(text).doesNotStartWith("as seen by");
+      assertThat(first.path("severity").asString()).isEqualTo(severity);
       assertThat(status.exit()).isEqualTo(severity.equals(CRITICAL) ? 5 : 6);
       cause.set(first);
     });
@@ -121,8 +119,9 @@ record OperatorConsole(int port, List<Integer> metricsPorts, Path directory) {
 
   /** Pastes a finding's command into a shell, and waits until the finding is gone. */
   void applyRemedy(JsonNode finding) throws IOException {
-    String command = finding.path("command").asText();
-    assertThat(finding.path("remedy").asText()).endsWith(command);
+    String command = finding.path("command").asString();
+    assertThat(command).as("the command of %s", finding).isNotEmpty();
+    assertThat(finding.path("remedy").asString()).endsWith(command);
 
     String output = paste(command);
     eventually(() -> {

@@ -1,11 +1,11 @@
 package io.sentinelha.it.metrics;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.sentinelha.it.CheckedCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
 
 /** The headline that the status page's own code makes of a status document, run by Node.js. */
 record PageHeadline(String tone, String text) {

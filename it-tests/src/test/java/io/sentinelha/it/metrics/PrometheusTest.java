@@ -4,8 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.sentinelha.group.Ports;
 import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.ServerProcess;
@@ -22,6 +20,8 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The shipped rules and dashboard, on a real Prometheus. */
 @SharesCores
@@ -68,7 +68,7 @@ final class PrometheusTest {
           prometheus,
           "sum(sentinelha_failovers_total{trigger='automatic', outcome='switched'}) == 1");
       awaitData(prometheus, "ALERTS{alertname='SentinelFailover'} offset 2s");
-      assertThat(query(prometheus, EVER_FIRED).findValuesAsText("alertname"))
+      assertThat(query(prometheus, EVER_FIRED).findValuesAsString("alertname"))
           .containsOnlyOnce("SentinelFailover")
           .isSubsetOf("SentinelFailover", "SentinelWritesLost");
 

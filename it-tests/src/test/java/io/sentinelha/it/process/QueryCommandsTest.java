@@ -2,8 +2,6 @@ package io.sentinelha.it.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.sentinelha.group.Ports;
 import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.ServerProcess;
@@ -24,6 +22,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The output and exit statuses of the commands that query a running supervisor. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -80,7 +80,7 @@ final class QueryCommandsTest {
         .startsWith(ProcessGroup.NAME)
         .contains(" " + group.primary().port + " ");
     JsonNode document = json("masters");
-    assertThat(document.path("kind").asText()).isEqualTo("MasterList");
+    assertThat(document.path("kind").asString()).isEqualTo("MasterList");
     assertThat(portsOf(document)).containsExactly(group.primary().port);
   }
 

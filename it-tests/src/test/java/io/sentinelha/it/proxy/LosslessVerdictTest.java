@@ -5,9 +5,6 @@ import static io.sentinelha.it.proxy.RunningProxy.call;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.sentinelha.core.acl.StandardUser;
 import io.sentinelha.group.Node;
 import io.sentinelha.group.ProcessGroup;
@@ -27,6 +24,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * What a proxy and the servers of a lossless group do wrong must reach the status, and end there.
@@ -90,7 +90,7 @@ final class LosslessVerdictTest {
     assertThat(write(client)).isEqualTo("2");
     Cli.Outcome status = Cli.run(directory, "status", "-p", "" + group.supervisors().get(0).port);
     assertThat(String.join("\n", status.out())).contains("lossless: ");
-    assertThat(status().at("/health/lossless").asText()).isEqualTo("unverified");
+    assertThat(status().at("/health/lossless").asString()).isEqualTo("unverified");
   }
 
   private void loseTheRightToConfirm(RespClient client) throws IOException {
@@ -99,7 +99,8 @@ final class LosslessVerdictTest {
     assertThat(awaitFinding("proxy-refused")).contains("NOPERM for PUBLISH");
     assertThat(status().at("/health/writable").asBoolean()).isFalse();
 
-    String remedy = finding("proxy-refused").path("command").asText();
+    String remedy = finding("proxy-refused").path("command").asString();
+    assertThat(remedy).isNotEmpty();
     CheckedCommand.run(
         directory, "sh", "-c", "sentinel() { \"$0\" \"$@\"; }; " + remedy, Product.launcher());
     awaitEnd("proxy-refused");
@@ -145,7 +146,7 @@ final class LosslessVerdictTest {
 
   private JsonNode finding(String code) throws IOException {
     for (JsonNode finding : status().path("findings")) {
-      if (finding.path("code").asText().equals(code)) {
+      if (finding.path("code").asString().equals(code)) {
         return finding;
       }
     }
@@ -153,7 +154,7 @@ final class LosslessVerdictTest {
   }
 
   private String awaitFinding(String code) {
-    return poll(code).until(() -> finding(code), JsonNode::isObject).path("text").asText();
+    return poll(code).until(() -> finding(code), JsonNode::isObject).path("text").asString();
   }
 
   private void awaitEnd(String code) {

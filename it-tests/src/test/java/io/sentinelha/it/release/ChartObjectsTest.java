@@ -3,7 +3,6 @@ package io.sentinelha.it.release;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.sentinelha.it.CheckedCommand;
 import io.sentinelha.testkit.SharesCores;
 import java.io.IOException;
@@ -17,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** Rules for all objects of the Helm chart, in a cluster that other releases use too. */
 @SharesCores
@@ -62,8 +62,8 @@ final class ChartObjectsTest {
 
     assertThat(manifest.objects())
         .allSatisfy(object -> {
-          assertThat(object.at("/metadata/namespace").asText()).isEqualTo("shop");
-          assertThat(object.at("/metadata/labels/team").asText()).isEqualTo("shop");
+          assertThat(object.at("/metadata/namespace").asString()).isEqualTo("shop");
+          assertThat(object.at("/metadata/labels/team").asString()).isEqualTo("shop");
           assertThat(Manifest.strings(object.at("/metadata/annotations")))
               .containsEntry("owner", "ann")
               .doesNotContainKey("helm.sh/hook");
@@ -74,7 +74,7 @@ final class ChartObjectsTest {
           assertThat(Manifest.strings(pod.at("/metadata/labels")))
               .containsEntry("team", "shop")
               .doesNotContainValue("wrong");
-          assertThat(pod.at("/spec/serviceAccountName").asText()).isEqualTo("account");
+          assertThat(pod.at("/spec/serviceAccountName").asString()).isEqualTo("account");
           assertThat(pod.at("/spec/containers"))
               .allMatch(container -> container.at("/resources/limits/cpu").asInt() == 1);
           assertThat(manifest.filesOf(pod)).containsKeys("common.sh", "supervisors");
@@ -153,9 +153,9 @@ final class ChartObjectsTest {
   void backupsAreKeptApartByNamespaceAndEarlierOnesAreOnlyRead() throws IOException {
     Manifest manifest = render("backup: {enabled: true, volume: {emptyDir: {}}}");
 
-    assertThat(manifest.get("CronJob", "cache-backup").findValuesAsText("subPath"))
+    assertThat(manifest.get("CronJob", "cache-backup").findValuesAsString("subPath"))
         .containsExactly("shop.cache");
-    assertThat(manifest.get("CronJob", "cache-restore").findValuesAsText("subPath"))
+    assertThat(manifest.get("CronJob", "cache-restore").findValuesAsString("subPath"))
         .containsExactly("shop.cache", "cache");
   }
 
@@ -205,8 +205,8 @@ final class ChartObjectsTest {
     } else {
       assertThat(lines).contains("sentinel hello-secret \"${HELLO_SECRET}\"");
       assertThat(supervisor.at("/spec/containers/0/env"))
-          .filteredOn(variable -> variable.path("name").asText().equals("HELLO_SECRET"))
-          .map(variable -> variable.at("/valueFrom/secretKeyRef/name").asText())
+          .filteredOn(variable -> variable.path("name").asString().equals("HELLO_SECRET"))
+          .map(variable -> variable.at("/valueFrom/secretKeyRef/name").asString())
           .containsExactly(secret);
     }
   }
@@ -317,12 +317,12 @@ final class ChartObjectsTest {
     assertThat(kindsAndNames(cut)).contains("StatefulSet/" + "a".repeat(42) + "-redis");
     JsonNode guard = cut.get("ConfigMap", "a".repeat(42) + "-fixed-release");
     assertThat(guard.path("immutable").asBoolean()).isTrue();
-    assertThat(guard.at("/data/release").asText()).isEqualTo("cache");
+    assertThat(guard.at("/data/release").asString()).isEqualTo("cache");
   }
 
   private static List<String> kindsAndNames(Manifest manifest) {
     return manifest.objects().stream()
-        .map(o -> o.path("kind").asText() + "/" + Manifest.name(o))
+        .map(o -> o.path("kind").asString() + "/" + Manifest.name(o))
         .toList();
   }
 }

@@ -3,8 +3,6 @@ package io.sentinelha.it.release;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
@@ -17,6 +15,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** As much of a Kubernetes API server as the chart's lookups need. It has one namespace. */
 final class LookupServer implements AutoCloseable {
@@ -88,11 +88,11 @@ final class LookupServer implements AutoCloseable {
   }
 
   void addPod(JsonNode template) {
-    objects.add(template.<ObjectNode>deepCopy().put("apiVersion", "v1").put("kind", "Pod"));
+    objects.add(((ObjectNode) template).deepCopy().put("apiVersion", "v1").put("kind", "Pod"));
   }
 
   void removePods() {
-    objects.removeIf(object -> plural(object.path("kind").asText()).equals("pods"));
+    objects.removeIf(object -> plural(object.path("kind").asString()).equals("pods"));
   }
 
   private void answer(HttpExchange exchange) throws IOException {
@@ -111,7 +111,7 @@ final class LookupServer implements AutoCloseable {
       return discovery(path).map(text -> text.replace('\'', '"'));
     }
     List<JsonNode> items =
-        objects.stream().filter(o -> plural(o.path("kind").asText()).equals(parts[1])).toList();
+        objects.stream().filter(o -> plural(o.path("kind").asString()).equals(parts[1])).toList();
     return parts.length == 2
         ? Optional.of("{\"apiVersion\": \"v1\", \"kind\": \"List\", \"items\": " + items + "}")
         : items.stream()

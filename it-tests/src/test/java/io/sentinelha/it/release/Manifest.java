@@ -1,13 +1,13 @@
 package io.sentinelha.it.release;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The Kubernetes objects that Helm has rendered. */
 record Manifest(List<JsonNode> objects) {
@@ -26,17 +26,19 @@ record Manifest(List<JsonNode> objects) {
   }
 
   static String name(JsonNode object) {
-    return object.at("/metadata/name").asText();
+    return object.at("/metadata/name").asString();
   }
 
   static Map<String, String> strings(JsonNode map) {
     Map<String, String> strings = new LinkedHashMap<>();
-    map.properties().forEach(entry -> strings.put(entry.getKey(), entry.getValue().asText()));
+    map.properties().forEach(entry -> strings.put(entry.getKey(), entry.getValue().asString()));
     return strings;
   }
 
   List<JsonNode> all(String... kinds) {
-    return objects.stream().filter(o -> List.of(kinds).contains(o.path("kind").asText())).toList();
+    return objects.stream()
+        .filter(o -> List.of(kinds).contains(o.path("kind").asString()))
+        .toList();
   }
 
   JsonNode get(String kind, String name) {
@@ -62,7 +64,7 @@ record Manifest(List<JsonNode> objects) {
   Map<String, String> filesOf(JsonNode pod) {
     Map<String, String> files = new LinkedHashMap<>();
     for (JsonNode volume : pod.findValues("configMap")) {
-      files.putAll(strings(get("ConfigMap", volume.path("name").asText()).path("data")));
+      files.putAll(strings(get("ConfigMap", volume.path("name").asString()).path("data")));
     }
     return files;
   }

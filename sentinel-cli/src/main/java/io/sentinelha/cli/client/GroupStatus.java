@@ -1,11 +1,11 @@
 package io.sentinelha.cli.client;
 
 import com.fasterxml.jackson.annotation.JsonValue;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.sentinelha.core.engine.Endpoint;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 
 /**
  * One master's entry in SENTINEL STATUS. What an older supervisor does not send is empty.

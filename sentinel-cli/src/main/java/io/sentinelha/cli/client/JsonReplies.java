@@ -1,13 +1,6 @@
 package io.sentinelha.cli.client;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.io.IOException;
+import io.sentinelha.core.json.JsonDefaults;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -19,6 +12,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Parses supervisors' JSON replies, and binds them to records. Creating an ObjectMapper would take
@@ -30,7 +32,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * takes the whole object, so that --json can pass on the keys that this release does not know.
  */
 public final class JsonReplies {
-  private static final JsonFactory PARSERS = new JsonFactory();
+  private static final JsonFactory PARSERS = JsonDefaults.factory().build();
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
   /** The status of a large fleet has thousands of records of a few types. */
@@ -79,13 +81,13 @@ public final class JsonReplies {
     if (type instanceof ParameterizedType container) {
       return container(json, container);
     } else if (type == String.class) {
-      return json.asText("");
+      return json.asString("");
     } else if (type == long.class || type == Long.class) {
-      return json.asLong();
+      return json.asLong(0);
     } else if (type == int.class) {
-      return json.asInt();
+      return json.asInt(0);
     } else if (type == boolean.class) {
-      return json.asBoolean();
+      return json.asBoolean(false);
     } else if (type == JsonNode.class) {
       return json;
     } else if (type instanceof Class<?> nested && nested.isRecord()) {
@@ -111,14 +113,14 @@ public final class JsonReplies {
   }
 
   public static JsonNode tree(String text, String sender) {
-    try (JsonParser parser = PARSERS.createParser(text)) {
+    try (JsonParser parser = PARSERS.createParser(ObjectReadContext.empty(), text)) {
       return parser.nextToken() == null ? NODES.missingNode() : value(parser);
-    } catch (IOException e) {
+    } catch (JacksonException e) {
       throw new CommandFailedException(sender + " replied with invalid JSON");
     }
   }
 
-  private static JsonNode value(JsonParser parser) throws IOException {
+  private static JsonNode value(JsonParser parser) {
     return switch (parser.currentToken()) {
       case START_OBJECT -> {
         ObjectNode object = NODES.objectNode();
@@ -138,7 +140,7 @@ public final class JsonReplies {
       case VALUE_NUMBER_FLOAT -> NODES.numberNode(parser.getDoubleValue());
       case VALUE_TRUE, VALUE_FALSE -> NODES.booleanNode(parser.getBooleanValue());
       case VALUE_NULL -> NODES.nullNode();
-      default -> NODES.textNode(parser.getText());
+      default -> NODES.stringNode(parser.getString());
     };
   }
 }

@@ -2,7 +2,6 @@ package io.sentinelha.cli.client;
 
 import static java.util.stream.Collectors.joining;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.sentinelha.core.engine.IpLiteral;
 import io.sentinelha.core.status.Remedy;
 import io.sentinelha.core.status.RemedyCommands;
@@ -12,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Completes the remedies of supervisors up to release 1.2.0, which send shell text and no argument
@@ -36,9 +36,9 @@ record OlderRemedies(String reported, String actual, List<String> certificates) 
 
   Remedy of(JsonNode finding) {
     return TextRemedies.read(
-        complete(finding.path("remedy").asText()),
-        Optional.ofNullable(finding.path("command").textValue()).map(this::complete),
-        finding.path("lastResort").asBoolean());
+        complete(finding.path("remedy").asString("")),
+        Optional.ofNullable(finding.path("command").stringValue(null)).map(this::complete),
+        finding.path("lastResort").asBoolean(false));
   }
 
   private String complete(String text) {

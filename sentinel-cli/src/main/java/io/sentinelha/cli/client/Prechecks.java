@@ -1,8 +1,5 @@
 package io.sentinelha.cli.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.status.Finding;
 import io.sentinelha.core.status.FindingCode;
@@ -12,6 +9,9 @@ import io.sentinelha.core.status.Remedy;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Reads the reply to SENTINEL PRECHECK, which switchover, what-if and doctor all show.

@@ -1,6 +1,5 @@
 package io.sentinelha.cli.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.status.FindingJson;
 import io.sentinelha.core.status.Remedy;
@@ -9,6 +8,7 @@ import io.sentinelha.core.status.ShellCommand;
 import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Makes the commands in remedies connect as the running command did. A supervisor knows only the

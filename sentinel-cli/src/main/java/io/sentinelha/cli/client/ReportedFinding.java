@@ -1,7 +1,7 @@
 package io.sentinelha.cli.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.sentinelha.core.status.FindingCode;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A finding in a supervisor's status, with the keys that identify it.
@@ -16,6 +16,6 @@ public record ReportedFinding(String code, String subject, int rank, JsonNode js
   }
 
   public boolean isNote() {
-    return json.path("note").asBoolean();
+    return json.path("note").asBoolean(false);
   }
 }

@@ -1,9 +1,7 @@
 package io.sentinelha.cli.client;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
 import io.sentinelha.core.engine.TextValidator;
+import io.sentinelha.core.json.JsonDefaults;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -12,6 +10,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Prints command results as text tables or as JSON. */
 public final class ResultPrinter {
@@ -44,14 +44,8 @@ public final class ResultPrinter {
   }
 
   public static void json(PrintWriter out, Object document) {
-    try {
-      out.println(
-          new ObjectMapper()
-              .enable(SerializationFeature.INDENT_OUTPUT)
-              .writeValueAsString(document));
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException(e); // Maps, lists and strings always serialize.
-    }
+    JsonMapper mapper = JsonDefaults.mapper().enable(SerializationFeature.INDENT_OUTPUT).build();
+    out.println(mapper.writeValueAsString(document));
   }
 
   /** Prints a table whose columns are as wide as their widest cell. */

@@ -1,8 +1,8 @@
 package io.sentinelha.cli.client;
 
 import com.fasterxml.jackson.annotation.JsonValue;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A supervisor's reply to SENTINEL STATUS, as {@link JsonReplies} binds it.

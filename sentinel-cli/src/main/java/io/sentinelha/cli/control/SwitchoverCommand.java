@@ -1,6 +1,5 @@
 package io.sentinelha.cli.control;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.sentinelha.cli.client.ClientCommand;
 import io.sentinelha.cli.client.CommandFailedException;
 import io.sentinelha.cli.client.Durations;
@@ -28,6 +27,7 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.JsonNode;
 
 /** The {@code switchover} command: a planned change of master that loses no write. */
 @Command(

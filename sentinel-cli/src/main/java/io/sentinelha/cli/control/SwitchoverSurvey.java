@@ -1,6 +1,5 @@
 package io.sentinelha.cli.control;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.sentinelha.cli.client.CommandFailedException;
 import io.sentinelha.cli.client.GroupStatus;
 import io.sentinelha.cli.client.Prechecks;
@@ -23,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The facts for a switchover's plan, from replies that every release of the supervisor gives.
@@ -100,7 +100,7 @@ record SwitchoverSurvey(GroupStatus group, List<Precheck.Item> checks, Set<Endpo
               SwitchoverObjections.ofReplica(
                   finding.code(),
                   replica,
-                  finding.json().path("text").asText(),
+                  finding.json().path("text").asString(""),
                   remedies.apply(finding.json()).toString()))
           .ifPresent(found::add);
     }

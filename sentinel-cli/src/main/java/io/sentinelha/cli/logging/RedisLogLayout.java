@@ -5,7 +5,6 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.IThrowableProxy;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.LayoutBase;
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import io.sentinelha.core.config.ServerSettings.LogFormat;
 import io.sentinelha.core.config.ServerSettings.LogTimestampFormat;
 import io.sentinelha.core.engine.TextValidator;
@@ -15,6 +14,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import org.slf4j.event.KeyValuePair;
+import tools.jackson.core.io.JsonStringEncoder;
 
 /**
  * Formats log lines as Redis Sentinel does, for tools that parse them: {@code 4711:X 22 Nov 2026
@@ -74,7 +74,7 @@ final class RedisLogLayout extends LayoutBase<ILoggingEvent> {
 
   /** Parsers of logfmt take JSON's escapes too. */
   private static String escape(String text) {
-    return new String(JsonStringEncoder.getInstance().quoteAsString(text));
+    return new String(JsonStringEncoder.getInstance().quoteAsCharArray(text));
   }
 
   /** Returns the message and its key-value pairs as a single line. */

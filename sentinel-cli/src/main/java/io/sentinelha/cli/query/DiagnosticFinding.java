@@ -1,7 +1,6 @@
 package io.sentinelha.cli.query;
 
 import com.fasterxml.jackson.annotation.JsonValue;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.sentinelha.core.status.Finding;
 import io.sentinelha.core.status.Finding.Severity;
 import io.sentinelha.core.status.FindingCode;
@@ -10,6 +9,7 @@ import io.sentinelha.core.status.Remedy;
 import io.sentinelha.core.status.RoughDuration;
 import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A {@link Finding} as a command prints it: under the name of its master.

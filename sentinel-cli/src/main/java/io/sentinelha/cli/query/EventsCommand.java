@@ -1,6 +1,5 @@
 package io.sentinelha.cli.query;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.sentinelha.cli.client.ClientCommand;
 import io.sentinelha.cli.client.CommandFailedException;
 import io.sentinelha.cli.client.MasterName;
@@ -14,6 +13,7 @@ import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /** The {@code events} command: prints the events that a supervisor publishes. */
 @Command(

@@ -1,9 +1,9 @@
 package io.sentinelha.cli.query;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 
 /**
  * One supervisor's record of a failover attempt, from SENTINEL EXPLAIN. Supervisors are named by

@@ -1,6 +1,5 @@
 package io.sentinelha.cli.query;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.sentinelha.cli.client.GroupStatus;
 import io.sentinelha.cli.client.ReportedFinding;
 import io.sentinelha.core.status.FindingCode;
@@ -8,6 +7,7 @@ import io.sentinelha.core.status.LosslessState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 
 /** The lines of {@code status} that say whether a lossless group's guarantee is in effect. */
 final class LosslessLine {
@@ -29,20 +29,20 @@ final class LosslessLine {
   /** Empty unless the group is of Redis or Valkey servers, and has a working master. */
   static Optional<String> ofReplicaSet(GroupStatus report) {
     JsonNode set = report.json().path("replicaSet");
-    if (set.path("inSync").asInt() == 0) {
+    if (set.path("inSync").asInt(0) == 0) {
       return Optional.empty();
     }
-    int spare = set.path("toleratedFailures").asInt();
+    int spare = set.path("toleratedFailures").asInt(0);
     String line =
         "replica set: %s of %s members in sync; a failover works after %s further %s"
             .formatted(
-                set.path("inSync").asInt(),
+                set.path("inSync").asInt(0),
                 set.path("members").size(),
                 spare,
                 spare == 1 ? "failure" : "failures");
     JsonNode stay = set.path("whyMembersStay");
     return Optional.of(
-        stay.isTextual() ? line + "; no member can leave, because " + stay.asText() : line);
+        stay.isString() ? line + "; no member can leave, because " + stay.asString("") : line);
   }
 
   private static Optional<String> missing(List<GroupStatus> reports) {
@@ -52,7 +52,7 @@ final class LosslessLine {
     return reports.stream()
         .flatMap(report -> report.findings().stream())
         .filter(finding -> LosslessState.isEndedBy(finding.code(), finding.isNote()))
-        .map(finding -> finding.json().path("text").asText())
+        .map(finding -> finding.json().path("text").asString(""))
         .findFirst();
   }
 

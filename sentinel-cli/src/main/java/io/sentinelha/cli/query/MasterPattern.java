@@ -1,7 +1,5 @@
 package io.sentinelha.cli.query;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.sentinelha.cli.client.CommandFailedException;
 import io.sentinelha.cli.client.GroupStatus;
 import io.sentinelha.core.engine.TextValidator;
@@ -11,6 +9,8 @@ import io.sentinelha.resp.Glob;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Predicate;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Selects masters by a pattern such as {@code shop.*}, in the syntax of SENTINEL RESET. */
 record MasterPattern(Predicate<String> names) {

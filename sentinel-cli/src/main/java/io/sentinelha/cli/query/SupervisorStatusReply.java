@@ -1,6 +1,5 @@
 package io.sentinelha.cli.query;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.sentinelha.cli.client.CommandFailedException;
 import io.sentinelha.cli.client.GroupStatus;
 import io.sentinelha.cli.client.JsonReplies;
@@ -12,6 +11,7 @@ import io.sentinelha.core.status.report.RedisSentinelState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 
 /**
  * One supervisor's reply to SENTINEL STATUS.

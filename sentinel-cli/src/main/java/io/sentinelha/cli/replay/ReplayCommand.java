@@ -2,9 +2,6 @@ package io.sentinelha.cli.replay;
 
 import static io.sentinelha.cli.client.Timestamps.TIME;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.sentinelha.cli.client.CommandFailedException;
 import io.sentinelha.cli.version.Version;
 import io.sentinelha.core.recorder.Replay;
@@ -21,6 +18,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The {@code replay} command: feeds a recording to the engine and compares its decisions. */
 @Command(

@@ -39,7 +39,7 @@ record GroupPolicy(
   private static List<String> rejectedProxies(GroupStatus group) {
     return group.findings().stream()
         .filter(finding -> finding.is(FindingCode.PROXY_REFUSED))
-        .filter(finding -> finding.json().path("text").asText().contains("WRONGPASS"))
+        .filter(finding -> finding.json().path("text").asString("").contains("WRONGPASS"))
         .map(ReportedFinding::subject)
         .toList();
   }

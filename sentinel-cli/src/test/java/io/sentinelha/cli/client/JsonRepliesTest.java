@@ -31,6 +31,19 @@ final class JsonRepliesTest {
         .containsExactly(Optional.empty(), Optional.of(7L));
   }
 
+  @Test
+  void aValueOfAnotherTypeIsEmpty() {
+    String reply =
+        "{\"zone\":{},\"timeMillis\":\"now\",\"masters\":[{\"voters\":[],\"health\":{\"writable\":{}}}]}";
+
+    SupervisorStatus status = JsonReplies.read(reply, SupervisorStatus.class, "host:26379");
+
+    assertThat(status.zone()).isEmpty();
+    assertThat(status.timeMillis()).isZero();
+    assertThat(status.onlyGroup().voters()).isZero();
+    assertThat(status.onlyGroup().health().writable()).isFalse();
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {

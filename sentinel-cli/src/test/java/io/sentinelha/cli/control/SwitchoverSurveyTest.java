@@ -37,7 +37,7 @@ final class SwitchoverSurveyTest {
     return SwitchoverPlan.of(
         command.wanted(),
         new SwitchoverSurvey(group, List.of(), Set.of(BEHIND, CURRENT))
-            .facts(finding -> Remedy.of(finding.path("remedy").asText())));
+            .facts(finding -> Remedy.of(finding.path("remedy").asString())));
   }
 
   @Test

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.LoggingEvent;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.sentinelha.core.config.ServerSettings.LogFormat;
 import io.sentinelha.core.config.ServerSettings.LogTimestampFormat;
 import java.time.LocalDateTime;
@@ -17,6 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.event.KeyValuePair;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Checks that log lines have exactly the format of Redis, since tools parse them. */
 final class RedisLogLayoutTest {
@@ -87,12 +87,11 @@ final class RedisLogLayoutTest {
 
     assertThat(line).hasLineCount(1);
     JsonNode json = new ObjectMapper().readTree(line);
-    assertThat(json.fieldNames())
-        .toIterable()
+    assertThat(json.propertyNames())
         .containsExactly("pid", "role", "timestamp", "level", "message");
-    assertThat(OffsetDateTime.parse(json.get("timestamp").asText()).toInstant().toEpochMilli())
+    assertThat(OffsetDateTime.parse(json.get("timestamp").asString()).toInstant().toEpochMilli())
         .isEqualTo(MOMENT);
-    assertThat(json.get("message").asText())
+    assertThat(json.get("message").asString())
         .startsWith("a \"b\" \\\njava.lang.IllegalStateException: why");
   }
 

@@ -3,8 +3,6 @@ package io.sentinelha.cli.migrate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.sentinelha.core.config.ConfigException;
 import io.sentinelha.core.config.ConfigFile;
 import io.sentinelha.core.config.ServerSettings;
@@ -31,6 +29,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Migrates a real redis-sentinel to a real supervisor; only systemd is a stand-in. */
 @NeedsRedis

@@ -2,8 +2,6 @@ package io.sentinelha.cli.query;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.sentinelha.cli.client.RemedyConnection;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
+import tools.jackson.databind.ObjectMapper;
 
 /** Supervisor a:1 reports a process as down, and b:1 answers the command too. */
 final class BlockedPathsTest {
@@ -28,8 +27,7 @@ final class BlockedPathsTest {
       """;
 
   private static DiagnosticFinding.Json diagnose(
-      String code, String subject, boolean answersOther, String ownFinding)
-      throws JsonProcessingException {
+      String code, String subject, boolean answersOther, String ownFinding) {
     CommandLine line = new CommandLine(new StatusCommand());
     line.parseArgs();
     List<SupervisorStatusReply> replies =
@@ -45,8 +43,7 @@ final class BlockedPathsTest {
         .orElseThrow();
   }
 
-  private static SupervisorStatusReply reply(String address, String json)
-      throws JsonProcessingException {
+  private static SupervisorStatusReply reply(String address, String json) {
     return new SupervisorStatusReply(address, new ObjectMapper().readTree(json), 0);
   }
 

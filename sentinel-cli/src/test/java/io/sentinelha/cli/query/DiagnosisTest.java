@@ -3,7 +3,6 @@ package io.sentinelha.cli.query;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.sentinelha.cli.client.CommandFailedException;
 import io.sentinelha.cli.client.RemedyConnection;
 import io.sentinelha.cli.client.SupervisorClient;
@@ -20,6 +19,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
+import tools.jackson.databind.ObjectMapper;
 
 /** The first supervisor reports a disagreement, which it has seen in hellos. */
 final class DiagnosisTest {

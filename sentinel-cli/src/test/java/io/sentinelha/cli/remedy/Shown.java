@@ -2,8 +2,6 @@ package io.sentinelha.cli.remedy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.sentinelha.cli.CliResult;
 import io.sentinelha.core.status.FindingCode;
 import java.io.IOException;
@@ -13,6 +11,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * A finding that {@code doctor} has shown, and the ways to follow its remedy. The finding has ended
@@ -48,9 +48,9 @@ final class Shown {
       List<JsonNode> all = findings();
       Optional<JsonNode> found = all.stream().filter(this::isThis).findFirst();
       assertThat(found).as("%s '%s' among %s", code, text, all).isPresent();
-      remedy = found.orElseThrow().path("remedy").asText();
-      severity = found.orElseThrow().path("severity").asText();
-      all.forEach(other -> tolerated.add(other.path("code").asText()));
+      remedy = found.orElseThrow().path("remedy").asString();
+      severity = found.orElseThrow().path("severity").asString();
+      all.forEach(other -> tolerated.add(other.path("code").asString()));
     });
     // A pause that the case has ordered can be hidden by the fault.
     if (group.hasPaused) {
@@ -67,8 +67,9 @@ final class Shown {
   }
 
   private boolean isThis(JsonNode finding) {
-    return code.is(finding.path("code").asText())
-        && (finding.path("text").asText() + " " + finding.path("remedy").asText()).contains(text);
+    return code.is(finding.path("code").asString())
+        && (finding.path("text").asString() + " " + finding.path("remedy").asString())
+            .contains(text);
   }
 
   /** Checks that it changes no exit status. */
@@ -137,7 +138,7 @@ final class Shown {
   }
 
   private boolean isNewFault(JsonNode finding) {
-    return finding.path("severity").asText().matches("critical|warning")
-        && !tolerated.contains(finding.path("code").asText());
+    return finding.path("severity").asString().matches("critical|warning")
+        && !tolerated.contains(finding.path("code").asString());
   }
 }

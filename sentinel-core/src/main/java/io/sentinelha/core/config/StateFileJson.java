@@ -1,23 +1,16 @@
 package io.sentinelha.core.config;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.sentinelha.core.config.StateFileContent.Replacement;
 import io.sentinelha.core.engine.LineChange;
 import io.sentinelha.core.engine.SavedRole;
 import io.sentinelha.core.engine.StockFields;
 import io.sentinelha.core.engine.StockMarks;
 import io.sentinelha.core.engine.StockMemory;
+import io.sentinelha.core.json.JsonDefaults;
 import io.sentinelha.quorum.standby.Marks;
 import io.sentinelha.quorum.standby.StandbyMarks;
 import io.sentinelha.quorum.standby.StandbyMemory;
 import io.sentinelha.quorum.view.ViewText;
-import java.io.IOException;
-import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -27,6 +20,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Reads and writes the state file as JSON:
@@ -52,7 +51,15 @@ final class StateFileJson {
       "; restore the file, or delete it, which loses what was set at run time";
 
   private static final JsonMapper MAPPER =
-      JsonMapper.builder().enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build();
+      JsonMapper.builder(
+              JsonDefaults.factory()
+                  .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+                  // A non-UTF-8 password has unpaired surrogates, which JSON can only hold as
+                  // escapes.
+                  .highestNonEscapedChar(Character.MIN_SURROGATE - 1)
+                  .build())
+          .configureForJackson2()
+          .build();
 
   private StateFileJson() {}
 
@@ -72,14 +79,7 @@ final class StateFileJson {
     stateFile.lineChanges().forEach((master, line) -> lines.put(master, line.toString()));
     putUnlessEmpty(root, "changed-lines", lines);
     stateFile.requirePassHash().ifPresent(hash -> root.put(REQUIREPASS_HASH, hash));
-    StringWriter text = new StringWriter();
-    try (JsonGenerator json = MAPPER.createGenerator(text)) {
-      // A non-UTF-8 password contains unpaired surrogates, which JSON can only hold as escapes.
-      json.useDefaultPrettyPrinter().setHighestNonEscapedChar(Character.MIN_SURROGATE - 1);
-      MAPPER.writeTree(json, root);
-    } catch (IOException e) {
-      throw new IllegalStateException("cannot serialize the state file", e);
-    }
+    String text = MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(root);
     return (text + "\n").getBytes(StandardCharsets.UTF_8);
   }
 
@@ -125,14 +125,14 @@ final class StateFileJson {
   static StateFileContent read(String name, byte[] content) throws ConfigException {
     try {
       return new Parser(name).parse(MAPPER.readTree(content));
-    } catch (JsonProcessingException e) {
+    } catch (JacksonIOException e) {
+      throw ConfigException.ofFile(name, "cannot be read: " + e.getCause());
+    } catch (JacksonException e) {
       int line = e.getLocation() == null ? 0 : Math.max(e.getLocation().getLineNr(), 0);
       int column = e.getLocation() == null ? 0 : Math.max(e.getLocation().getColumnNr(), 0);
       String rule =
           "is not JSON at column " + column + " (" + e.getOriginalMessage() + ")" + REMEDY;
       throw new ConfigException(List.of(Problem.ofLine(new Origin(name, line), rule)));
-    } catch (IOException e) {
-      throw ConfigException.ofFile(name, "cannot be read: " + e);
     }
   }
 
@@ -140,7 +140,7 @@ final class StateFileJson {
   private record Parser(String name) {
 
     StateFileContent parse(JsonNode root) throws ConfigException {
-      require(root.path("format").asText().equals(FORMAT), "\"format\" is not " + FORMAT);
+      require(root.path("format").asString("").equals(FORMAT), "\"format\" is not " + FORMAT);
       require(
           root.path("version").isInt() && root.path("version").intValue() == VERSION,
           "\"version\" is not " + VERSION + ": another release wrote it");
@@ -157,7 +157,7 @@ final class StateFileJson {
           roles(root),
           parsed(root, "changed-lines", "a stage and an address", LineChange::parse),
           stock(root),
-          Optional.ofNullable(root.path(REQUIREPASS_HASH).textValue()));
+          Optional.ofNullable(root.path(REQUIREPASS_HASH).stringValue(null)));
     }
 
     private Map<String, SavedRole> roles(JsonNode root) throws ConfigException {
@@ -190,7 +190,9 @@ final class StateFileJson {
         throws ConfigException {
       Map<String, T> values = new LinkedHashMap<>();
       for (Map.Entry<String, JsonNode> entry : fieldsOf(root.path(key), key)) {
-        Optional<T> value = parser.apply(entry.getValue().asText());
+        // The empty string is valid under some keys, so null must not be read as one.
+        JsonNode text = entry.getValue();
+        Optional<T> value = parser.apply(text.isNull() ? "null" : text.asString(""));
         require(value.isPresent(), "\"" + key + "." + entry.getKey() + "\" is not " + kind);
         values.put(entry.getKey(), value.orElseThrow());
       }
@@ -229,8 +231,8 @@ final class StateFileJson {
       require(node.isArray() || node.isMissingNode(), "\"" + where + "\" is not a list");
       List<String> texts = new ArrayList<>();
       for (JsonNode text : node) {
-        require(text.isTextual(), "\"" + where + "\" contains a value that is not a string");
-        texts.add(text.asText());
+        require(text.isString(), "\"" + where + "\" contains a value that is not a string");
+        texts.add(text.stringValue());
       }
       return texts;
     }

@@ -1,8 +1,5 @@
 package io.sentinelha.core.discovery;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.sentinelha.core.cluster.Discovery.EtcdLogin;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -10,6 +7,9 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A client for etcd's v3 JSON gateway. It tries each endpoint, starting with the last one that
@@ -65,7 +65,8 @@ final class EtcdClient {
               .objectNode()
               .put("name", login.get().user())
               .put("password", login.get().password().text());
-      String fresh = send(endpoint, "auth/authenticate", credentials, "").path("token").asText();
+      String fresh =
+          send(endpoint, "auth/authenticate", credentials, "").path("token").asString("");
       if (!fresh.matches("[!-~]+")) {
         throw new IOException("the response to the login has no valid token", e);
       }

@@ -1,9 +1,9 @@
 package io.sentinelha.core.discovery;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.Map;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** An error response of etcd, with etcd's own text and what to do about it. */
 final class EtcdException extends IOException {
@@ -45,8 +45,8 @@ final class EtcdException extends IOException {
   /** The form depends on etcd's version and on the call; some errors are plain text. */
   private static String text(JsonNode body) {
     return Stream.of(body.path("message"), body.at("/error/message"), body.path("error"), body)
-        .filter(JsonNode::isTextual)
-        .map(JsonNode::asText)
+        .filter(JsonNode::isString)
+        .map(JsonNode::stringValue)
         .findFirst()
         .orElse("");
   }

@@ -1,8 +1,5 @@
 package io.sentinelha.core.discovery;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.sentinelha.core.cluster.ClusterSettings;
 import io.sentinelha.core.cluster.Discovery;
 import io.sentinelha.quorum.roster.NodeName;
@@ -12,6 +9,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Discovers nodes in etcd and registers this one: the key {@code <prefix>/<cluster>/nodes/<name>}
@@ -79,7 +79,7 @@ final class EtcdFinder implements NodeFinder {
   }
 
   private static String text(JsonNode base64) {
-    return new String(Base64.getDecoder().decode(base64.asText()), StandardCharsets.UTF_8);
+    return new String(Base64.getDecoder().decode(base64.asString("")), StandardCharsets.UTF_8);
   }
 
   @Override

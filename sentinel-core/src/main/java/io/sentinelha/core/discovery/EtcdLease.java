@@ -1,10 +1,10 @@
 package io.sentinelha.core.discovery;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.time.Duration;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Keeps a key in etcd under a lease, and recreates both if etcd loses them. */
 final class EtcdLease {
@@ -33,7 +33,7 @@ final class EtcdLease {
     if (id.isEmpty() || !isAlive()) {
       id = "";
       ObjectNode request = JSON.objectNode().put("TTL", Math.max(1, ttl.toSeconds()));
-      id = etcd.post("lease/grant", request).path("ID").asText();
+      id = etcd.post("lease/grant", request).path("ID").asString("");
     }
     holdKey();
   }
@@ -41,7 +41,7 @@ final class EtcdLease {
   /** For an unknown lease, etcd replies with success but no TTL. */
   private boolean isAlive() throws IOException {
     JsonNode answer = etcd.post("lease/keepalive", JSON.objectNode().put("ID", id));
-    return answer.path("result").path("TTL").asLong() > 0;
+    return answer.path("result").path("TTL").asLong(0) > 0;
   }
 
   /** Writes only when the key is missing or held by a lease of an earlier process. */

@@ -1,10 +1,7 @@
 package io.sentinelha.core.discovery;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.TextNode;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.sentinelha.core.json.JsonDefaults;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.ConnectException;
@@ -26,6 +23,11 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * An HTTP client for JSON APIs. It limits the time and size of each response, obeys Retry-After,
@@ -39,7 +41,7 @@ final class JsonHttpClient {
   /** A refusal that stands for the server's response until its Retry-After has passed. */
   private record Backoff(Answer refusal, long untilNanos) {}
 
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final JsonMapper JSON = JsonDefaults.mapper().build();
   private static final ExecutorService GATEWAY_THREADS =
       Executors.newCachedThreadPool(new DefaultThreadFactory("etcd", true));
   private static final int MAX_ERROR_BYTES = 200;
@@ -152,7 +154,9 @@ final class JsonHttpClient {
     try {
       JsonNode json = JSON.readTree(body);
       return new Answer(status, isSuccess || json.isObject() ? json : printableStart(body));
-    } catch (JsonProcessingException e) {
+    } catch (JacksonIOException e) {
+      throw e.getCause();
+    } catch (JacksonException e) {
       if (isSuccess) {
         throw new IOException(
             "the response is invalid or truncated JSON: " + e.getOriginalMessage(), e);
@@ -164,7 +168,7 @@ final class JsonHttpClient {
   private static JsonNode printableStart(byte[] body) {
     String text =
         new String(body, 0, Math.min(body.length, MAX_ERROR_BYTES), StandardCharsets.UTF_8);
-    return TextNode.valueOf(text.replaceAll("[^ -~]+", " ").strip());
+    return StringNode.valueOf(text.replaceAll("[^ -~]+", " ").strip());
   }
 
   private static String reason(@Nullable Throwable cause) {

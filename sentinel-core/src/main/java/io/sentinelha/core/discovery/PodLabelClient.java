@@ -2,9 +2,6 @@ package io.sentinelha.core.discovery;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.sentinelha.core.cluster.PodLabels;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -15,6 +12,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Sets the master label on pods through the Kubernetes API, for a service to select. Every
@@ -69,7 +69,7 @@ final class PodLabelClient {
       JsonNode page = page(next);
       page.path("items").forEach(pod -> pods.add(essentials(pod)));
       String previous = next;
-      next = page.at("/metadata/continue").asText("");
+      next = page.at("/metadata/continue").asString("");
       if (pods.size() > MAX_PODS || (!next.isEmpty() && next.equals(previous))) {
         throw new IOException(
             "the list of pods does not end after " + pods.size() + " pods; narrow the selector");
@@ -114,7 +114,8 @@ final class PodLabelClient {
   private boolean label(Master master, List<JsonNode> pods) throws IOException {
     List<JsonNode> labelled =
         pods.stream()
-            .filter(pod -> pod.at("/metadata/labels").path(LABEL).asText().equals(master.name()))
+            .filter(
+                pod -> pod.at("/metadata/labels").path(LABEL).asString("").equals(master.name()))
             .toList();
     Optional<JsonNode> wanted = pods.stream().filter(pod -> isAt(pod, master.host())).findFirst();
     if (Stream.concat(labelled.stream(), wanted.stream())
@@ -142,22 +143,23 @@ final class PodLabelClient {
 
   private static boolean isAt(JsonNode pod, String host) {
     // An ended pod keeps its address in its status, although another pod may have it by now.
-    if (List.of("Succeeded", "Failed").contains(pod.at("/status/phase").asText())) {
+    if (List.of("Succeeded", "Failed").contains(pod.at("/status/phase").asString(""))) {
       return false;
     }
-    return host.equals(pod.at("/status/podIP").asText())
-        || pod.at("/status/podIPs").findValuesAsText("ip").contains(host)
-        || (host + ".").startsWith(pod.at("/metadata/name").asText() + ".");
+    return host.equals(pod.at("/status/podIP").asString(""))
+        || pod.at("/status/podIPs").findValues("ip").stream()
+            .anyMatch(ip -> host.equals(ip.asString("")))
+        || (host + ".").startsWith(pod.at("/metadata/name").asString("") + ".");
   }
 
   private boolean patch(JsonNode pod, @Nullable String label, long epoch) throws IOException {
     ObjectNode patch = JsonNodeFactory.instance.objectNode();
     ObjectNode metadata = patch.putObject("metadata");
-    metadata.put("resourceVersion", pod.at("/metadata/resourceVersion").asText());
+    metadata.put("resourceVersion", pod.at("/metadata/resourceVersion").asString(""));
     metadata.putObject("labels").put(LABEL, label);
     metadata.putObject("annotations").put(EPOCH, Long.toString(epoch));
     HttpRequest.Builder request =
-        request("/" + pod.at("/metadata/name").asText())
+        request("/" + pod.at("/metadata/name").asString(""))
             .header("Content-Type", "application/merge-patch+json")
             .method("PATCH", HttpRequest.BodyPublishers.ofString(patch.toString()));
     return send(request).status() != CONFLICT;
@@ -180,7 +182,7 @@ final class PodLabelClient {
       throw new IOException(
           answer.status()
               + " "
-              + answer.json().path("message").asText()
+              + answer.json().path("message").asString("")
               + (answer.status() == FORBIDDEN
                   ? "; the service account must be allowed to list and patch pods"
                   : ""));

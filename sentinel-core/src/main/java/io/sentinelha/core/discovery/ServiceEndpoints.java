@@ -2,7 +2,6 @@ package io.sentinelha.core.discovery;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.sentinelha.core.cluster.Discovery;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -10,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Reads the pods behind a Kubernetes service from its EndpointSlices. Where those are forbidden or
@@ -49,7 +49,7 @@ final class ServiceEndpoints {
     for (int pages = 0; pages < MAX_PAGES; pages++) {
       JsonNode page = require(answer, "EndpointSliceList");
       page.path("items").forEach(slice -> addSlice(slice, all));
-      String next = page.at("/metadata/continue").asText("");
+      String next = page.at("/metadata/continue").asString("");
       if (next.isEmpty()) {
         return all;
       }
@@ -59,7 +59,7 @@ final class ServiceEndpoints {
   }
 
   private static void addSlice(JsonNode slice, List<PodAddress> into) {
-    if (slice.path("addressType").asText().equals("FQDN")) {
+    if (slice.path("addressType").asString("").equals("FQDN")) {
       return;
     }
     for (JsonNode endpoint : slice.path("endpoints")) {
@@ -67,8 +67,8 @@ final class ServiceEndpoints {
       if (!endpoint.at("/conditions/terminating").asBoolean(false)) {
         into.add(
             new PodAddress(
-                endpoint.at("/addresses/0").asText(""),
-                endpoint.path("hostname").asText(""),
+                endpoint.at("/addresses/0").asString(""),
+                endpoint.path("hostname").asString(""),
                 endpoint.at("/conditions/ready").asBoolean(true)));
       }
     }
@@ -82,8 +82,8 @@ final class ServiceEndpoints {
         for (JsonNode pod : subset.path(field)) {
           all.add(
               new PodAddress(
-                  pod.path("ip").asText(),
-                  pod.path("hostname").asText(),
+                  pod.path("ip").asString(""),
+                  pod.path("hostname").asString(""),
                   field.equals("addresses")));
         }
       }
@@ -107,7 +107,7 @@ final class ServiceEndpoints {
     if (answer.status() != 200) {
       throw new IOException(reason(answer));
     }
-    if (!answer.json().path("kind").asText().equals(kind)) {
+    if (!answer.json().path("kind").asString("").equals(kind)) {
       throw new IOException("the response is not an " + kind + " object: is this the API server?");
     }
     return answer.json();
@@ -122,7 +122,7 @@ final class ServiceEndpoints {
           case 429 -> "the API server is overloaded";
           default -> "the API server failed";
         };
-    String message = answer.json().path("message").asText();
+    String message = answer.json().path("message").asString("");
     return hint + " (" + answer.status() + (message.isEmpty() ? "" : ": " + message) + ")";
   }
 }

@@ -2,10 +2,8 @@ package io.sentinelha.core.history;
 
 import static java.util.stream.Collectors.joining;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.sentinelha.core.engine.Account;
+import io.sentinelha.core.json.JsonDefaults;
 import io.sentinelha.resp.file.BackgroundWriter;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -21,6 +19,9 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Keeps the recent failover records in memory and in a file. A background thread renders and writes
@@ -89,7 +90,7 @@ public final class FailoverHistory implements AutoCloseable {
       if (content.isPresent()) {
         load(content.get());
       }
-    } catch (IOException e) {
+    } catch (IOException | JacksonException e) {
       entries.clear();
       setAside(String.valueOf(e.getMessage())); // The next write would replace it.
     } finally {
@@ -99,7 +100,7 @@ public final class FailoverHistory implements AutoCloseable {
   }
 
   private void load(byte[] content) throws IOException {
-    JsonNode accounts = new ObjectMapper().readTree(content).path(ACCOUNTS);
+    JsonNode accounts = JsonDefaults.mapper().build().readTree(content).path(ACCOUNTS);
     if (!accounts.isArray()) {
       throw new IOException("the file has no list of failover records");
     }
@@ -157,19 +158,19 @@ public final class FailoverHistory implements AutoCloseable {
 
   private static Optional<String> causeSeenByInitiator(String id, String peerRecord) {
     try {
-      JsonNode json = new ObjectMapper().readTree(peerRecord);
+      JsonNode json = JsonDefaults.mapper().build().readTree(peerRecord);
       // A candidate that lost may have had another reason than the leader.
       boolean isInitiator =
-          json.path("standing").asText().equals("leader")
-              || (json.path("standing").asText().equals("candidate")
-                  && json.path("outcome").asText().equals("aborted")
-                  && !json.path("leader").isTextual());
-      if (!isInitiator || !json.path("id").asText().equals(id)) {
+          json.path("standing").asString("").equals("leader")
+              || (json.path("standing").asString("").equals("candidate")
+                  && json.path("outcome").asString("").equals("aborted")
+                  && !json.path("leader").isString());
+      if (!isInitiator || !json.path("id").asString("").equals(id)) {
         return Optional.empty();
       }
-      String cause = json.path("cause").asText();
+      String cause = json.path("cause").asString("");
       return cause.matches("[a-z-]{1,30}") ? Optional.of(cause) : Optional.empty();
-    } catch (IOException e) {
+    } catch (JacksonException e) {
       return Optional.empty(); // Not a record, such as the empty reply of a peer without one.
     }
   }

@@ -1,15 +1,15 @@
 package io.sentinelha.core.history;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.sentinelha.core.json.JsonDefaults;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * One failover attempt in the history, rendered as JSON.
@@ -33,8 +33,8 @@ record FailoverHistoryEntry(
   private static final String UNDER_WAY = "under-way";
 
   static FailoverHistoryEntry of(ObjectNode json, long offset, Optional<ObjectNode> earlier) {
-    String id = json.path("id").asText();
-    String master = json.path("primary").asText();
+    String id = text(json.path("id"));
+    String master = text(json.path("primary"));
     return new FailoverHistoryEntry(id, master, summary(json), offset, earlier, json.toString());
   }
 
@@ -44,15 +44,15 @@ record FailoverHistoryEntry(
    * @throws IOException if it is not a failover record
    */
   static FailoverHistoryEntry loaded(ObjectNode json) throws IOException {
-    if (!json.path("id").isTextual() || !json.path("primary").isTextual()) {
+    if (!json.path("id").isString() || !json.path("primary").isString()) {
       throw new IOException("a failover record has no id or no master name");
     }
     JsonNode timeline = json.path("timeline");
     if (!timeline.isMissingNode() && !timeline.isArray()) {
       throw new IOException(
-          "the failover record " + json.path("id").asText() + " has an invalid timeline");
+          "the failover record " + text(json.path("id")) + " has an invalid timeline");
     }
-    if (json.path("outcome").asText().equals(UNDER_WAY)) {
+    if (json.path("outcome").asString("").equals(UNDER_WAY)) {
       json.put("outcome", "interrupted");
       json.put("reason", "this supervisor stopped before the failover ended");
     }
@@ -74,12 +74,9 @@ record FailoverHistoryEntry(
     if (!cause().equals(UNSEEN) || known.equals(UNSEEN)) {
       return this;
     }
-    try {
-      ObjectNode whole = new ObjectMapper().readValue(json, ObjectNode.class).put("cause", known);
-      return of(whole, offset, earlier);
-    } catch (IOException e) {
-      throw new AssertionError("a rendered record is valid JSON", e);
-    }
+    ObjectNode whole =
+        JsonDefaults.mapper().build().readValue(json, ObjectNode.class).put("cause", known);
+    return of(whole, offset, earlier);
   }
 
   /** Whether it was loaded from the file. */
@@ -94,7 +91,7 @@ record FailoverHistoryEntry(
   boolean isContinuedBy(ObjectNode update) {
     return earlier
         .filter(loaded -> loaded.path("from").equals(update.path("from")))
-        .filter(loaded -> loaded.path("outcome").asText().equals("interrupted"))
+        .filter(loaded -> loaded.path("outcome").asString("").equals("interrupted"))
         .isPresent();
   }
 
@@ -106,7 +103,7 @@ record FailoverHistoryEntry(
     update.withArray("timeline").forEach(timeline::add);
     for (String field : List.of("outcome", "reason", "to", "loss", "leader")) {
       JsonNode value = update.path(field);
-      if (value.isTextual() || !value.isEmpty()) {
+      if (value.isString() || !value.isEmpty()) {
         whole.set(field, value);
       }
     }
@@ -116,35 +113,40 @@ record FailoverHistoryEntry(
 
   private static Map<String, String> summary(JsonNode json) {
     Map<String, String> fields = new LinkedHashMap<>();
-    fields.put("id", json.path("id").asText());
-    fields.put("epoch", json.path("epoch").asText());
+    fields.put("id", text(json.path("id")));
+    fields.put("epoch", text(json.path("epoch")));
     fields.put("began", began(json.path("timeline")));
-    fields.put("cause", json.path("cause").asText());
-    fields.put("outcome", json.path("outcome").asText());
-    fields.put("reason", json.path("reason").asText());
-    fields.put("old-address", json.path("from").asText());
-    fields.put("new-address", json.path("to").asText(""));
-    fields.put("standing", json.path("standing").asText());
-    fields.put("leader", json.path("leader").asText(""));
-    fields.put("outage-ms", json.path("outageMillis").asText(""));
+    fields.put("cause", text(json.path("cause")));
+    fields.put("outcome", text(json.path("outcome")));
+    fields.put("reason", text(json.path("reason")));
+    fields.put("old-address", text(json.path("from")));
+    fields.put("new-address", json.path("to").asString(""));
+    fields.put("standing", text(json.path("standing")));
+    fields.put("leader", json.path("leader").asString(""));
+    fields.put("outage-ms", json.path("outageMillis").asString(""));
     json.path("phaseMillis")
         .properties()
-        .forEach(phase -> fields.put(phase.getKey() + "-ms", phase.getValue().asText()));
-    fields.put("loss", json.path("loss").path("certainty").asText(""));
-    fields.put("lost-bytes-at-least", json.path("loss").path("atLeastBytes").asText(""));
+        .forEach(phase -> fields.put(phase.getKey() + "-ms", text(phase.getValue())));
+    fields.put("loss", json.path("loss").path("certainty").asString(""));
+    fields.put("lost-bytes-at-least", json.path("loss").path("atLeastBytes").asString(""));
     return Collections.unmodifiableMap(fields);
+  }
+
+  /** Lists show a null value as "null", and an absent one as the empty string. */
+  private static String text(JsonNode value) {
+    return value.isNull() ? "null" : value.asString("");
   }
 
   /** The first attempt begins with the outage, a retry with its election. */
   static String began(JsonNode timeline) {
     boolean followsAnother = false;
     for (JsonNode moment : timeline) {
-      String what = moment.path("what").asText();
+      String what = text(moment.path("what"));
       if (followsAnother && (what.equals("candidate") || what.equals("voted"))) {
-        return moment.path("at").asText();
+        return text(moment.path("at"));
       }
       followsAnother |= what.equals("aborted");
     }
-    return timeline.path(0).path("at").asText();
+    return text(timeline.path(0).path("at"));
   }
 }

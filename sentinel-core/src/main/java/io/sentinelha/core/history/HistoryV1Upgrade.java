@@ -1,6 +1,6 @@
 package io.sentinelha.core.history;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Upgrades failover records from version 1 of the history file, which wrote an unknown loss as 0
@@ -18,7 +18,7 @@ final class HistoryV1Upgrade {
     if (account.path("loss") instanceof ObjectNode loss
         && !loss.isEmpty()
         && !loss.has(CERTAINTY)) {
-      boolean isKnown = loss.path(BYTES).asLong() > 0;
+      boolean isKnown = loss.path(BYTES).asLong(0) > 0;
       loss.put(CERTAINTY, isKnown ? "at-least" : "unknown");
       if (!isKnown) {
         loss.putNull(BYTES);

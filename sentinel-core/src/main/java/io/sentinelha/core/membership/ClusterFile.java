@@ -1,11 +1,12 @@
 package io.sentinelha.core.membership;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.sentinelha.core.config.OwnFile;
 import io.sentinelha.quorum.roster.DurableClusterState;
 import java.io.IOException;
 import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Reads and writes the JSON file that holds a supervisor's membership state. That state cannot be
@@ -24,15 +25,15 @@ public record ClusterFile(OwnFile file) {
     }
     try {
       JsonNode root = ClusterJson.MAPPER.readTree(content.get());
-      if (!root.path("format").asText().equals(FORMAT)) {
+      if (!root.path("format").asString("").equals(FORMAT)) {
         throw new IOException("\"format\" is not " + FORMAT);
       }
-      if (root.path("version").asInt() != VERSION) {
+      if (root.path("version").asInt(0) != VERSION) {
         throw new IOException("\"version\" is not " + VERSION + ": another release wrote it");
       }
       return Optional.of(
           ClusterJson.MAPPER.treeToValue(root.path("state"), DurableClusterState.class));
-    } catch (IOException e) {
+    } catch (IOException | JacksonException e) {
       throw new IOException(
           "the cluster file (%s) is damaged: %s".formatted(file.name(), e.getMessage())
               + "; restore it, or delete it and join the cluster again under the same name",

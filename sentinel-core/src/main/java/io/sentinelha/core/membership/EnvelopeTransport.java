@@ -3,7 +3,6 @@ package io.sentinelha.core.membership;
 import io.sentinelha.core.bus.ClusterBus;
 import io.sentinelha.quorum.roster.Envelope;
 import io.sentinelha.quorum.roster.NodeName;
-import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -11,6 +10,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.core.JacksonException;
 
 /** Encodes and decodes membership messages for the bus, and disconnects idle nodes. */
 final class EnvelopeTransport {
@@ -30,7 +30,7 @@ final class EnvelopeTransport {
   }
 
   void send(NodeName to, Envelope envelope, long now) {
-    byte[] message = write(envelope);
+    byte[] message = ClusterJson.MAPPER.writeValueAsBytes(envelope);
     if (message.length > ClusterBus.MAX_MESSAGE_BYTES) {
       log.error(
           "Cannot send the cluster's masters to {}: {} bytes exceed the limit of {}",
@@ -53,20 +53,12 @@ final class EnvelopeTransport {
     }
   }
 
-  private static byte[] write(Envelope envelope) {
-    try {
-      return ClusterJson.MAPPER.writeValueAsBytes(envelope);
-    } catch (IOException e) {
-      throw new IllegalStateException("cannot encode a cluster message", e);
-    }
-  }
-
   /** Empty if the message is malformed or names another sender. Thread-safe. */
   static Optional<Envelope> read(NodeName from, byte[] message) {
     try {
       return Optional.of(ClusterJson.MAPPER.readValue(message, Envelope.class))
           .filter(envelope -> envelope.from().name().equals(from));
-    } catch (IOException | IllegalArgumentException e) {
+    } catch (JacksonException | IllegalArgumentException e) {
       log.warn("Ignoring a malformed cluster message from {}: {}", from, e.toString());
       return Optional.empty();
     }

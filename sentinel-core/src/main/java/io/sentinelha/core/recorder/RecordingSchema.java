@@ -1,9 +1,5 @@
 package io.sentinelha.core.recorder;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -14,6 +10,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Decodes recorded inputs to JSON without the engine's Java types, so that a recording stays
@@ -97,9 +97,9 @@ final class RecordingSchema {
    */
   private static void redactDigits(ArrayNode options) {
     for (int i = 0; i < options.size(); i++) {
-      String option = options.path(i - 1).asText();
+      String option = options.path(i - 1).asString("");
       boolean isSetting = option.matches("(?i)(?!auth-pass)[a-z][a-z-]*");
-      if (!isSetting && options.path(i).asText().matches("-?\\d+")) {
+      if (!isSetting && options.path(i).asString("").matches("-?\\d+")) {
         options.set(i, "redacted");
       }
     }
@@ -120,13 +120,13 @@ final class RecordingSchema {
     return switch (before(type, '/')) {
       case "number" -> JSON.numberNode(in.number());
       case "flag" -> JSON.booleanNode(in.index(2) == 1);
-      case "text" -> JSON.textNode(in.text());
+      case "text" -> JSON.stringNode(in.text());
       case "optional" -> in.index(2) == 1 ? read(rest, in, earlier, depth + 1) : JSON.nullNode();
       case "shared" -> (JsonNode) in.shared(() -> read(rest, in, earlier, depth + 1));
       case "list" -> repeat(in.length(), rest, in, depth);
       case "each" -> {
         JsonNode field = earlier.path(before(rest, '/'));
-        int count = field.isArray() ? field.size() : Math.min(field.asInt(), in.remaining());
+        int count = field.isArray() ? field.size() : Math.min(field.asInt(0), in.remaining());
         yield repeat(count, after(rest, '/'), in, depth);
       }
       case "map" -> {
@@ -134,7 +134,7 @@ final class RecordingSchema {
         for (int left = in.length(); left > 0; left--) {
           JsonNode key = read(before(rest, '/'), in, earlier, depth + 1);
           map.set(
-              key.isTextual() ? key.asText() : key.toString(),
+              key.isString() ? key.stringValue() : key.toString(),
               read(after(rest, '/'), in, earlier, depth + 1));
         }
         yield map;
@@ -158,7 +158,7 @@ final class RecordingSchema {
     }
     List<String> members = definition.members();
     return switch (definition.kind()) {
-      case "enum" -> JSON.textNode(members.get(in.index(members.size())));
+      case "enum" -> JSON.stringNode(members.get(in.index(members.size())));
       case "union" -> {
         Value member = member(definition, in, depth);
         yield JSON.objectNode().set(member.name(), member.fields());

@@ -1,6 +1,5 @@
 package io.sentinelha.core.recorder;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.Notice;
@@ -19,6 +18,7 @@ import java.util.SplittableRandom;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Runs an engine on a recording, and checks that each step has the recorded effects and that the

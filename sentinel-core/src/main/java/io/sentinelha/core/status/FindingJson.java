@@ -1,9 +1,5 @@
 package io.sentinelha.core.status;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.status.Finding.Impact;
 import io.sentinelha.core.status.Finding.Severity;
@@ -14,6 +10,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Writes a finding as JSON, and reads that of a supervisor of any release. */
 public final class FindingJson {
@@ -66,10 +66,10 @@ public final class FindingJson {
    * severity counts as a warning.
    */
   public static Finding read(JsonNode json, long now, Remedy remedy) {
-    String code = json.path("code").asText();
+    String code = json.path("code").asString("");
     Severity severity =
         Stream.of(Severity.values())
-            .filter(known -> wireName(known).equals(json.path("severity").asText()))
+            .filter(known -> wireName(known).equals(json.path("severity").asString("")))
             .findFirst()
             .orElse(Severity.WARNING);
     // An older supervisor sends no rank.
@@ -80,11 +80,11 @@ public final class FindingJson {
         severity,
         Stream.of(Impact.values()).filter(i -> i.rank == rank).findFirst().orElse(Impact.NONE),
         code,
-        json.path("subject").asText(),
-        json.path("text").asText(),
-        age.isNumber() ? now - age.asLong() : -1,
+        json.path("subject").asString(""),
+        json.path("text").asString(""),
+        age.isNumber() ? now - age.asLong(0) : -1,
         remedy,
-        json.path("note").asBoolean());
+        json.path("note").asBoolean(false));
   }
 
   /** The remedy of a finding; empty if it has no steps, or has them in an unknown form. */
@@ -98,27 +98,29 @@ public final class FindingJson {
         if (arguments.isEmpty() || arguments.size() < sent.size()) {
           return Optional.empty();
         }
-        commands.add(new ShellCommand(arguments, Endpoint.parse(command.path("node").asText())));
+        commands.add(
+            new ShellCommand(arguments, Endpoint.parse(command.path("node").asString(""))));
       }
-      steps.add(new Remedy.Step(step.path("text").asText(), commands));
+      steps.add(new Remedy.Step(step.path("text").asString(""), commands));
     }
     if (steps.isEmpty()) {
       return Optional.empty();
     }
-    Ending ending = finding.path("lastResort").asBoolean() ? Ending.LAST_RESORT : Ending.COMMAND;
+    Ending ending =
+        finding.path("lastResort").asBoolean(false) ? Ending.LAST_RESORT : Ending.COMMAND;
     return Optional.of(new Remedy(steps, finding.hasNonNull("command") ? ending : Ending.MANUAL));
   }
 
   private static Optional<Argument> argument(JsonNode json) {
-    if (json.isTextual()) {
-      return Optional.of(new ShellCommand.Literal(json.asText()));
+    if (json.isString()) {
+      return Optional.of(new ShellCommand.Literal(json.asString("")));
     }
-    String variable = json.path("variable").asText();
+    String variable = json.path("variable").asString("");
     if (variable.matches("[A-Z_]+")) {
-      return Optional.of(new ShellCommand.Variable(json.path("prefix").asText(), variable));
+      return Optional.of(new ShellCommand.Variable(json.path("prefix").asString(""), variable));
     }
     return json.has("connection")
-        ? Optional.of(new ShellCommand.Connection(json.path("connection").asText()))
+        ? Optional.of(new ShellCommand.Connection(json.path("connection").asString("")))
         : Optional.empty();
   }
 

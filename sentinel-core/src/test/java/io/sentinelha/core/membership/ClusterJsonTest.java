@@ -1,6 +1,7 @@
 package io.sentinelha.core.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sentinelha.quorum.Epoch;
 import io.sentinelha.quorum.roster.AcceptorState;
@@ -117,6 +118,23 @@ final class ClusterJsonTest {
             new Epoch(7));
     String text = ClusterJson.MAPPER.writeValueAsString(saved);
     assertThat(ClusterJson.MAPPER.readValue(text, DurableClusterState.class)).isEqualTo(saved);
+  }
+
+  @Test
+  void anAbsentNumberIsRejected() {
+    String reply = "{\"is\":\"present\",\"members\":1,\"working\":true}";
+    assertThatThrownBy(() -> ClusterJson.MAPPER.readValue(reply, ClusterMessage.class))
+        .hasMessageContaining("'born'");
+  }
+
+  @Test
+  void anAbsentOptionalIsEmpty() {
+    String promise =
+        "{\"is\":\"promise\",\"version\":2,\"attempt\":{\"number\":1,\"by\":\"a\"},\"voted\":0}";
+    assertThat(ClusterJson.MAPPER.readValue(promise, ClusterMessage.class))
+        .isEqualTo(
+            new ClusterMessage.Promise(
+                2, new ProposalNumber(1, "a"), Optional.empty(), Epoch.ZERO, Optional.empty()));
   }
 
   @Test

@@ -6,9 +6,12 @@ import io.sentinelha.quorum.roster.ClusterMember;
 import io.sentinelha.quorum.roster.ClusterMessage;
 import io.sentinelha.quorum.roster.Envelope;
 import io.sentinelha.quorum.roster.NodeName;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class EnvelopeTransportTest {
 
@@ -40,5 +43,12 @@ final class EnvelopeTransportTest {
 
     assertThat(EnvelopeTransport.read(SELF, sent.get(0))).contains(LETTER);
     assertThat(EnvelopeTransport.read(MEMBER, sent.get(0))).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"", "{", "[]", "{}", "{\"cluster\":\"c\",\"message\":{\"is\":\"later\"}}"})
+  void aMalformedMessageIsIgnored(String message) {
+    assertThat(EnvelopeTransport.read(SELF, message.getBytes(StandardCharsets.UTF_8))).isEmpty();
   }
 }

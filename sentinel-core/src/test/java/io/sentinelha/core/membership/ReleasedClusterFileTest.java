@@ -1,6 +1,7 @@
 package io.sentinelha.core.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.sentinelha.core.config.ConfigFile;
 import io.sentinelha.core.config.ConfigSource;
@@ -13,6 +14,8 @@ import java.nio.file.Path;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The cluster file that a supervisor of release fba73d48 wrote. */
 final class ReleasedClusterFileTest {
@@ -35,5 +38,24 @@ final class ReleasedClusterFileTest {
     assertThat(roster.shared())
         .containsEntry("mymaster", "127.0.0.1 27880")
         .containsEntry("mymaster\nwrite-safety", "lossless");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "",
+        "{",
+        "{\"format\":{}}",
+        "{\"format\":\"sentinel-ha-cluster\",\"version\":[]}",
+        "{\"format\":\"sentinel-ha-cluster\",\"version\":1,\"state\":{}}"
+      })
+  void aDamagedFileIsRefusedWithARemedy(String content, @TempDir Path directory) throws Exception {
+    Path config = Files.writeString(directory.resolve("sentinel.conf"), "port 26379\n");
+    Files.writeString(directory.resolve(NAME), content);
+    ConfigFile file = ConfigFile.open(ConfigSource.of(config.toString()), () -> ID);
+
+    assertThatIOException()
+        .isThrownBy(new ClusterFile(file.cluster())::read)
+        .withMessageContainingAll("is damaged", "restore it");
   }
 }

@@ -1,9 +1,9 @@
 package io.sentinelha.core.recorder;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
 
 /** Collects what a replay or a listing shows. */
 final class CollectingListener implements Replay.Listener {

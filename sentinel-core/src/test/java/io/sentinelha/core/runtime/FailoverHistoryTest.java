@@ -340,6 +340,8 @@ final class FailoverHistoryTest {
       history.submit(unseen);
 
       assertThat(history.adoptCause("orders:2", "")).isFalse();
+      assertThat(history.adoptCause("orders:2", "{")).isFalse();
+      assertThat(history.adoptCause("orders:2", "{\"standing\":[]}")).isFalse();
       assertThat(history.adoptCause("orders:2", peer.formatted(2, "voter", "refused"))).isFalse();
       assertThat(history.adoptCause("orders:2", peer.formatted(2, "leader", "ordered"))).isTrue();
       history.adoptCause("orders:1", peer.formatted(1, "leader", "ordered"));

@@ -3,8 +3,6 @@ package io.sentinelha.core.sim;
 import static io.sentinelha.core.sim.SimulationRun.MASTER;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.status.FindingCode;
@@ -15,6 +13,8 @@ import java.io.IOException;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** A supervisor sees in its peers' hellos that they name another master. */
 final class DisagreementTest {
@@ -58,7 +58,7 @@ final class DisagreementTest {
             world.supervisor(3).address, world.data(2).address, world.data(1).address);
     assertThat(right.isWritable()).isTrue();
     JsonNode wrong = new ObjectMapper().readTree(StatusJson.of(report(3), "", 0)).at("/masters/0");
-    assertThat(wrong.at("/findings/0/code").asText()).isEqualTo("disagreement");
+    assertThat(wrong.at("/findings/0/code").asString()).isEqualTo("disagreement");
     assertThat(wrong.at("/findings/0/order").asInt(-1)).isZero();
     assertThat(wrong.at("/findings/1/order").asInt(-1)).isOne();
     assertThat(wrong.at("/health/rank").asInt()).as("its master takes no writes").isLessThan(2);

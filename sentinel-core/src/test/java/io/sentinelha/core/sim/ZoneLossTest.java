@@ -3,8 +3,6 @@ package io.sentinelha.core.sim;
 import static io.sentinelha.core.sim.SimulationRun.MASTER;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.sentinelha.core.forecast.Forecast;
 import io.sentinelha.core.forecast.Forecast.Outcome;
 import io.sentinelha.core.status.HealthReport;
@@ -14,6 +12,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Tests what supervisors report about zones, and their forecasts for the loss of a zone. */
 final class ZoneLossTest {
@@ -78,10 +78,11 @@ final class ZoneLossTest {
 
     JsonNode status = status(group);
 
-    assertThat(status.path("zone").asText()).isEqualTo("a");
-    assertThat(status.at("/masters/0/nodes").findValuesAsText("zone"))
-        .containsExactly("a", "y", "null");
-    assertThat(status.at("/masters/0/supervisors").findValuesAsText("zone"))
+    assertThat(status.path("zone").asString()).isEqualTo("a");
+    assertThat(status.at("/masters/0/nodes").findValues("zone"))
+        .extracting(JsonNode::stringValue)
+        .containsExactly("a", "y", null);
+    assertThat(status.at("/masters/0/supervisors").findValuesAsString("zone"))
         .containsExactlyInAnyOrder("b", "z");
   }
 
@@ -102,7 +103,7 @@ final class ZoneLossTest {
       throws IOException {
     ZonedGroup group = new ZonedGroup(servers, supervisors, false).set(option, value);
 
-    List<String> codes = status(group).findValuesAsText("code");
+    List<String> codes = status(group).findValuesAsString("code");
 
     assertThat(String.join(" ", codes.stream().filter(c -> c.contains("zone")).toList()))
         .isEqualTo(code);

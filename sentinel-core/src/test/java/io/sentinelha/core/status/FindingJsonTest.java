@@ -2,7 +2,6 @@ package io.sentinelha.core.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.sentinelha.core.engine.Credentials;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Restraint;
@@ -12,6 +11,7 @@ import io.sentinelha.core.status.Finding.Impact;
 import io.sentinelha.core.status.Finding.Severity;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** A finding reaches the command line whole, and the released constructors still make one. */
 final class FindingJsonTest {

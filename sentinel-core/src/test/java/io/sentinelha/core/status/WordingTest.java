@@ -23,7 +23,8 @@ final class WordingTest {
 
   /** A comparison of such a text with anything but an error code, such as ERR or INPROG. */
   private static final String MATCH =
-      "(?:[.]%1$s(?:[(][)])?|\"%1$s\"[)][.]asText[(][)])\\s*".formatted(SENTENCE)
+      "(?:[.]%1$s(?:[(][)])?|\"%1$s\"[)][.](?:asString|stringValue)[(][^)]*[)])\\s*"
+              .formatted(SENTENCE)
           + "[.](?:startsWith|endsWith|contains|includes|matches|match|equals)[(](?!\"[A-Z]{3})";
 
   /** The released ways to make a finding without a code, or a restraint without a kind. */
@@ -59,7 +60,8 @@ final class WordingTest {
   @ValueSource(
       strings = {
         "r.reason().startsWith(Restraint.PAUSED)",
-        "finding.path(\"text\").asText().equals(item.text())",
+        "finding.path(\"text\").asString().equals(item.text())",
+        "finding.path(\"text\").asString(\"\").equals(item.text())",
         "finding.remedy.includes(name)",
         "Finding.warning(\"code\", text, remedy)",
         "new Restraint(until, why)"

@@ -1,6 +1,5 @@
 package io.sentinelha.it.checker.chart;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.sentinelha.group.Await;
 import io.sentinelha.it.CheckedCommand;
 import io.sentinelha.it.NamespaceNetwork.Host;
@@ -22,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Runs a rendered pod's command, probe and stop hook with its variables and files. Directories take
@@ -76,7 +76,7 @@ final class ImitatedPod {
     containers
         .get(0)
         .path("env")
-        .forEach(entry -> variables.put(entry.path("name").asText(), valueOf(entry)));
+        .forEach(entry -> variables.put(entry.path("name").asString(), valueOf(entry)));
     variables.put("CONFIG_DIR", mounted("/config"));
     variables.put("DATA_DIR", mounted("/data"));
     variables.put("TMPDIR", mounted("/tmp"));
@@ -84,16 +84,16 @@ final class ImitatedPod {
   }
 
   private String valueOf(JsonNode variable) {
-    if (variable.at("/valueFrom/secretKeyRef/key").asText().equals("cluster-secret")) {
+    if (variable.at("/valueFrom/secretKeyRef/key").asString().equals("cluster-secret")) {
       return "cluster-" + SECRET;
     }
-    return switch (variable.at("/valueFrom/fieldRef/fieldPath").asText()) {
+    return switch (variable.at("/valueFrom/fieldRef/fieldPath").asString()) {
       case "metadata.name" -> name;
       case "status.podIP" -> host.inside();
       case "" ->
           variable
               .path("value")
-              .asText(SECRET)
+              .asString(SECRET)
               .replace("$(POD)", name)
               .replace("$(OWN_NAME)", hostName);
       default -> "";
@@ -218,7 +218,7 @@ final class ImitatedPod {
 
   private static List<String> words(JsonNode command) {
     List<String> words = new ArrayList<>();
-    command.forEach(word -> words.add(word.asText()));
+    command.forEach(word -> words.add(word.asString()));
     return words;
   }
 

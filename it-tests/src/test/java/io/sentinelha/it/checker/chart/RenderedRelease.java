@@ -1,8 +1,7 @@
 package io.sentinelha.it.checker.chart;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.sentinelha.it.CheckedCommand;
+import io.sentinelha.it.checker.JsonOutput;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import tools.jackson.databind.JsonNode;
 
 /** The objects that {@code helm template} makes of the chart. */
 record RenderedRelease(String namespace, List<JsonNode> objects) {
@@ -62,11 +62,10 @@ record RenderedRelease(String namespace, List<JsonNode> objects) {
             namespace,
             "--set",
             values));
-    ObjectMapper json = new ObjectMapper();
     List<JsonNode> objects = new ArrayList<>();
     for (String line : CheckedCommand.run(converter, helm(), "template", ".").lines().toList()) {
       if (line.startsWith("{")) {
-        objects.add(json.readTree(line));
+        objects.add(JsonOutput.parse(line));
       }
     }
     return new RenderedRelease(namespace, objects);
@@ -75,7 +74,7 @@ record RenderedRelease(String namespace, List<JsonNode> objects) {
   boolean hasHook(String event) {
     return objects.stream()
         .anyMatch(
-            object -> object.at("/metadata/annotations/helm.sh~1hook").asText().equals(event));
+            object -> object.at("/metadata/annotations/helm.sh~1hook").asString().equals(event));
   }
 
   /** The spec of a component's pods. */
@@ -83,7 +82,7 @@ record RenderedRelease(String namespace, List<JsonNode> objects) {
     return objects.stream()
         .map(object -> object.at("/spec/template"))
         .filter(pod ->
-            pod.at("/metadata/labels/app.kubernetes.io~1component").asText().equals(component))
+            pod.at("/metadata/labels/app.kubernetes.io~1component").asString().equals(component))
         .findFirst()
         .orElseThrow()
         .path("spec");
@@ -95,10 +94,10 @@ record RenderedRelease(String namespace, List<JsonNode> objects) {
         pod.findValues("configMap").stream().map(map -> map.path("name")).toList();
     Map<String, String> files = new HashMap<>();
     objects.stream()
-        .filter(object -> object.path("kind").asText().equals("ConfigMap"))
+        .filter(object -> object.path("kind").asString().equals("ConfigMap"))
         .filter(object -> names.contains(object.at("/metadata/name")))
         .flatMap(object -> object.path("data").properties().stream())
-        .forEach(file -> files.put(file.getKey(), file.getValue().asText()));
+        .forEach(file -> files.put(file.getKey(), file.getValue().asString()));
     return files;
   }
 }

@@ -1,12 +1,12 @@
 package io.sentinelha.it.checker.commands;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.sentinelha.it.checker.JsonOutput;
 import io.sentinelha.it.checker.RuleViolation;
 import io.sentinelha.it.checker.commands.GroupShape.LoginStyle;
 import io.sentinelha.it.checker.commands.SettingCommands.PrintedRemedy;
 import java.io.IOException;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
 
 /** Makes one replica differ from its master, and finds the remedy that {@code status} prints. */
 record ReplicaDrift(CheckedGroup group, CheckedProcess replica) {
@@ -28,10 +28,10 @@ record ReplicaDrift(CheckedGroup group, CheckedProcess replica) {
   PrintedRemedy remedy(OperatorShell shell) throws IOException, InterruptedException {
     for (int attempt = 0; attempt < STATUS_ATTEMPTS; attempt++) {
       String status = shell.run(List.of("status", GroupShape.MASTER, "--json")).output();
-      for (JsonNode finding : new ObjectMapper().readTree(status).path("findings")) {
-        if (finding.path("code").asText().matches("setting-drift|acl-users")
-            && finding.path("text").asText().contains(" on " + replica.address() + " ")) {
-          List<String> words = List.of(finding.path("command").asText().split(" "));
+      for (JsonNode finding : JsonOutput.parse(status).path("findings")) {
+        if (finding.path("code").asString().matches("setting-drift|acl-users")
+            && finding.path("text").asString().contains(" on " + replica.address() + " ")) {
+          List<String> words = List.of(finding.path("command").asString().split(" "));
           if (!words.get(0).equals("sentinel")) {
             throw new RuleViolation("a drift has no command as its remedy: " + finding);
           }

@@ -1,7 +1,5 @@
 package io.sentinelha.it.checker.compare;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.sentinelha.group.ScratchDirectory;
 import io.sentinelha.it.checker.SeededCheck;
 import io.sentinelha.it.checker.compare.ScenarioJudge.Report;
@@ -17,6 +15,8 @@ import java.util.ResourceBundle;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code bin/checker compare}: grades each scenario, and prints a summary in JSON. */
 public final class ComparisonCheck extends SeededCheck<ComparedScenario> {

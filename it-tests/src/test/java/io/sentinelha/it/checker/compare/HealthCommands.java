@@ -2,9 +2,8 @@ package io.sentinelha.it.checker.compare;
 
 import static io.sentinelha.group.LocalGroup.NAME;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.sentinelha.group.ServerProcess;
+import io.sentinelha.it.checker.JsonOutput;
 import io.sentinelha.it.checker.compare.Surroundings.Login;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -14,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import tools.jackson.databind.JsonNode;
 
 /** Runs {@code status} and {@code doctor} on a working group, as a cron job or a gate does. */
 final class HealthCommands {
@@ -106,12 +106,12 @@ final class HealthCommands {
       int status = process.waitForEnd(COMMAND_SECONDS);
       String output = process.output();
       int start = output.indexOf('{');
-      JsonNode document = new ObjectMapper().readTree(start < 0 ? "{}" : output.substring(start));
+      JsonNode document = JsonOutput.parse(start < 0 ? "{}" : output.substring(start));
       return new Answer(status, codes(document.path(problems)), codes(document));
     }
   }
 
   private static Set<String> codes(JsonNode findings) {
-    return new TreeSet<>(findings.findValuesAsText("code"));
+    return new TreeSet<>(findings.findValuesAsString("code"));
   }
 }

@@ -1,8 +1,7 @@
 package io.sentinelha.it.checker.compare;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.sentinelha.it.CheckedCommand;
+import io.sentinelha.it.checker.JsonOutput;
 import io.sentinelha.it.checker.Polling;
 import java.io.File;
 import java.io.IOException;
@@ -13,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
 
 /** An operator who, in an outage, pastes the command that {@code sentinel status} prints. */
 final class RemedyOperator implements ScenarioRun.Attendant {
@@ -66,8 +66,8 @@ final class RemedyOperator implements ScenarioRun.Attendant {
       clock.log("status: " + findings);
       Optional<String> command =
           findings.findValues("command").stream()
-              .filter(JsonNode::isTextual)
-              .map(JsonNode::asText)
+              .filter(JsonNode::isString)
+              .map(JsonNode::asString)
               .findFirst();
       if (group.acceptsWrites()) {
         return;
@@ -80,7 +80,7 @@ final class RemedyOperator implements ScenarioRun.Attendant {
         commands.add(command.get());
         clock.log(command.get() + ": " + shell(command.get()).strip());
       }
-      tried.add(command.orElse("no command for " + findings.findValuesAsText("code")));
+      tried.add(command.orElse("no command for " + findings.findValuesAsString("code")));
       if (Polling.until(EFFECT, group::acceptsWrites)) {
         return;
       }
@@ -91,7 +91,7 @@ final class RemedyOperator implements ScenarioRun.Attendant {
   private JsonNode findings(ComparedGroup group) throws IOException {
     int port = group.processes.supervisors().get(0).port;
     String status = shell("sentinel status --json -h 127.0.0.1 -p " + port);
-    return new ObjectMapper().readTree(status).path("findings");
+    return JsonOutput.parse(status).path("findings");
   }
 
   /** A command without a port would reach whichever server of this machine has the default one. */

@@ -1,23 +1,21 @@
 package io.sentinelha.it.checker.standby;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.sentinelha.it.checker.JsonOutput;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
 
 /** The warnings and critical findings in a site's status that concern the standby or its source. */
 record SiteFindings(List<JsonNode> all) {
 
-  private static final ObjectMapper JSON = new ObjectMapper();
-
   static SiteFindings parse(String status) throws IOException {
     List<JsonNode> all = new ArrayList<>();
-    for (JsonNode finding : JSON.readTree(status).path("masters").path(0).path("findings")) {
-      if (!finding.path("severity").asText().equals("advice")
-          && finding.path("code").asText().matches(".*(standby|source|primaries).*")) {
+    for (JsonNode finding : JsonOutput.parse(status).path("masters").path(0).path("findings")) {
+      if (!finding.path("severity").asString().equals("advice")
+          && finding.path("code").asString().matches(".*(standby|source|primaries).*")) {
         all.add(finding);
       }
     }
@@ -30,7 +28,7 @@ record SiteFindings(List<JsonNode> all) {
 
   SiteFindings critical() {
     return new SiteFindings(
-        all.stream().filter(f -> f.path("severity").asText().equals("critical")).toList());
+        all.stream().filter(f -> f.path("severity").asString().equals("critical")).toList());
   }
 
   /** The printed command that copies the source again, without its connection options. */
@@ -47,8 +45,8 @@ record SiteFindings(List<JsonNode> all) {
   private static List<String> words(JsonNode arguments) {
     List<String> words = new ArrayList<>();
     for (JsonNode argument : arguments) {
-      if (argument.isTextual()) {
-        words.add(argument.asText());
+      if (argument.isString()) {
+        words.add(argument.asString());
       }
     }
     return words;
@@ -59,7 +57,7 @@ record SiteFindings(List<JsonNode> all) {
     return isEmpty()
         ? "OK"
         : all.stream()
-            .map(f -> f.path("code").asText() + ": " + f.path("text").asText())
+            .map(f -> f.path("code").asString() + ": " + f.path("text").asString())
             .collect(Collectors.joining("; "));
   }
 }

@@ -1,8 +1,5 @@
 package io.sentinelha.core.status.report;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.sentinelha.core.engine.AcceptedDifferences;
 import io.sentinelha.core.engine.Account;
 import io.sentinelha.core.engine.Endpoint;
@@ -35,6 +32,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Renders one supervisor's status as JSON. The keys are a public API. */
 public record StatusJson(

@@ -1,7 +1,5 @@
 package io.sentinelha.core.sim.run;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
 import io.sentinelha.core.sim.fault.FaultPlan;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -19,6 +17,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The {@code bin/sim} program, which runs seeds in parallel and prints a summary. */
 public final class Simulation {
@@ -193,10 +194,11 @@ public final class Simulation {
 
   private int report(Optional<Path> json, PrintStream out) throws IOException {
     Map<String, Object> summary = tally.summary((System.nanoTime() - began) / 1e9);
-    ObjectMapper mapper = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
+    ObjectMapper mapper =
+        JsonMapper.builderWithJackson2Defaults().enable(SerializationFeature.INDENT_OUTPUT).build();
     out.println(mapper.writeValueAsString(summary));
     if (json.isPresent()) {
-      mapper.writeValue(json.get().toFile(), summary);
+      Files.write(json.get(), mapper.writeValueAsBytes(summary));
     }
     if (died.get()) {
       err.println("sim: a worker thread died, so some seeds did not run");
