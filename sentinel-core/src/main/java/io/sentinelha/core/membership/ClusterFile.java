@@ -31,6 +31,9 @@ public record ClusterFile(OwnFile file) {
       if (root.path("version").asInt(0) != VERSION) {
         throw new IOException("\"version\" is not " + VERSION + ": another release wrote it");
       }
+      if (!root.path("state").isObject()) {
+        throw new IOException("it has no \"state\"");
+      }
       return Optional.of(
           ClusterJson.MAPPER.treeToValue(root.path("state"), DurableClusterState.class));
     } catch (IOException | JacksonException e) {

@@ -56,7 +56,7 @@ final class EnvelopeTransport {
   /** Empty if the message is malformed or names another sender. Thread-safe. */
   static Optional<Envelope> read(NodeName from, byte[] message) {
     try {
-      return Optional.of(ClusterJson.MAPPER.readValue(message, Envelope.class))
+      return Optional.ofNullable(ClusterJson.MAPPER.readValue(message, Envelope.class))
           .filter(envelope -> envelope.from().name().equals(from));
     } catch (JacksonException | IllegalArgumentException e) {
       log.warn("Ignoring a malformed cluster message from {}: {}", from, e.toString());

@@ -47,7 +47,7 @@ final class EnvelopeTransportTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"", "{", "[]", "{}", "{\"cluster\":\"c\",\"message\":{\"is\":\"later\"}}"})
+      strings = {"", "null", "{", "[]", "{}", "{\"cluster\":\"c\",\"message\":{\"is\":\"later\"}}"})
   void aMalformedMessageIsIgnored(String message) {
     assertThat(EnvelopeTransport.read(SELF, message.getBytes(StandardCharsets.UTF_8))).isEmpty();
   }

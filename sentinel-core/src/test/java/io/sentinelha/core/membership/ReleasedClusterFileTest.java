@@ -47,6 +47,8 @@ final class ReleasedClusterFileTest {
         "{",
         "{\"format\":{}}",
         "{\"format\":\"sentinel-ha-cluster\",\"version\":[]}",
+        "{\"format\":\"sentinel-ha-cluster\",\"version\":1}",
+        "{\"format\":\"sentinel-ha-cluster\",\"version\":1,\"state\":null}",
         "{\"format\":\"sentinel-ha-cluster\",\"version\":1,\"state\":{}}"
       })
   void aDamagedFileIsRefusedWithARemedy(String content, @TempDir Path directory) throws Exception {
