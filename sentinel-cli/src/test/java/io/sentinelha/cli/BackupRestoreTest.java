@@ -1,5 +1,6 @@
 package io.sentinelha.cli;
 
+import static io.sentinelha.cli.SupervisedGroup.unpauseDuringFailover;
 import static io.sentinelha.cli.SupervisedGroup.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -80,7 +81,7 @@ final class BackupRestoreTest {
     var interrupted = CompletableFuture.supplyAsync(() -> group.cli("restore", file));
     until(() -> !master.run("DBSIZE").equals("0"));
     master.stop();
-    held.run("CLIENT UNPAUSE");
+    unpauseDuringFailover(held);
 
     CliResult resumed = interrupted.get();
     assertThat(resumed.status()).as(resumed.err()).isEqualTo(6);

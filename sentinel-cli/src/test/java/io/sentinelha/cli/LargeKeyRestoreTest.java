@@ -1,5 +1,6 @@
 package io.sentinelha.cli;
 
+import static io.sentinelha.cli.SupervisedGroup.unpauseDuringFailover;
 import static io.sentinelha.cli.SupervisedGroup.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -101,7 +102,7 @@ final class LargeKeyRestoreTest {
 
       CompletableFuture<CliResult> failedOver = restoreUntilHeld(group, held, file);
       master.stop();
-      held.run("CLIENT UNPAUSE");
+      unpauseDuringFailover(held);
       assertThat(failedOver.get().out()).contains("restored 1 key");
       group.awaitReplication();
       assertThat(group.onAll("KEYS list*")).containsOnly("list");

@@ -158,6 +158,11 @@ public class SupervisedGroup implements AutoCloseable {
         .until(condition);
   }
 
+  /** A change of role closes the server's connections, and may take the reply with it. */
+  static void unpauseDuringFailover(Daemon replica) {
+    until(() -> replica.run("CLIENT UNPAUSE").equals("OK"));
+  }
+
   /** Waits until every running replica has the writes of the master. */
   void awaitReplication() {
     until(() -> {
