@@ -122,6 +122,12 @@
             <configuration>
               <shadedArtifactAttached>true</shadedArtifactAttached>
               <outputFile>${project.build.directory}/sentinel.jar</outputFile>
+              <artifactSet>
+                <excludes>
+                  <!-- Protocol Buffers, 2 MB. The metrics are served only in the text formats. -->
+                  <exclude>io.prometheus:prometheus-metrics-exposition-formats</exclude>
+                </excludes>
+              </artifactSet>
               <filters>
                 <filter>
                   <artifact>*:*</artifact>
