@@ -28,6 +28,8 @@ provide_released() {
   local tree=$KUBE_STATE/released-$1 image=localhost/sentinel-ha:$1
   if [ ! -e "$tree/loaded" ]; then
     mkdir -p "$tree" && git archive "${released[$1]}" | tar -x -C "$tree" || return
+    # A newer compiler has warnings that the release could not know.
+    sed -i /-Werror/d "$tree/pom.xml"
     docker image inspect "$image" >/dev/null || DIST_IMAGE=$image "$tree/bin/dist" image || return
     docker save --output "$tree/image.tar" "$image" && bin/kube-up load "$tree/image.tar" && : >"$tree/loaded"
   fi
