@@ -92,7 +92,7 @@ record ContainerFaults(
             long reported =
                 JsonOutput.parse(RespClient.text(client.call("SENTINEL", "STATUS")))
                     .path("timeMillis")
-                    .asLong();
+                    .asLong(0);
             return Math.abs(reported - System.currentTimeMillis() - 1_000L * seconds) < 1_000;
           }
         });

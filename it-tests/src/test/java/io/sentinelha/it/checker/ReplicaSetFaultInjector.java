@@ -191,7 +191,7 @@ final class ReplicaSetFaultInjector {
       String status = RespClient.text(group.supervisorBeside(server).call("SENTINEL", "STATUS"));
       JsonNode set = JsonOutput.parse(status).findPath("replicaSet");
       if (set.path("members").size() != count
-          || set.path("inSync").asInt() != count
+          || set.path("inSync").asInt(0) != count
           || !server.info("aof_rewrite_scheduled").equals("0")
           || !server.info("aof_rewrite_in_progress").equals("0")) {
         return false;

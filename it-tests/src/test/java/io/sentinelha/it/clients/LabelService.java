@@ -92,8 +92,8 @@ final class LabelService implements AutoCloseable {
     int index = Integer.parseInt(path.substring(path.lastIndexOf('-') + 1));
     JsonNode patch = JSON.readTree(exchange.getRequestBody()).path("metadata");
     ObjectNode metadata = (ObjectNode) podList.at("/items/" + index + "/metadata");
-    int version = metadata.path(VERSION).asInt();
-    if (patch.path(VERSION).asInt() != version) {
+    int version = metadata.path(VERSION).asInt(0);
+    if (patch.path(VERSION).asInt(0) != version) {
       return false;
     }
     metadata.setAll((ObjectNode) patch);

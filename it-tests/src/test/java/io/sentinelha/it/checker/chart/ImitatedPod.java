@@ -76,7 +76,7 @@ final class ImitatedPod {
     containers
         .get(0)
         .path("env")
-        .forEach(entry -> variables.put(entry.path("name").asString(), valueOf(entry)));
+        .forEach(entry -> variables.put(entry.path("name").asString(""), valueOf(entry)));
     variables.put("CONFIG_DIR", mounted("/config"));
     variables.put("DATA_DIR", mounted("/data"));
     variables.put("TMPDIR", mounted("/tmp"));
@@ -84,10 +84,10 @@ final class ImitatedPod {
   }
 
   private String valueOf(JsonNode variable) {
-    if (variable.at("/valueFrom/secretKeyRef/key").asString().equals("cluster-secret")) {
+    if (variable.at("/valueFrom/secretKeyRef/key").asString("").equals("cluster-secret")) {
       return "cluster-" + SECRET;
     }
-    return switch (variable.at("/valueFrom/fieldRef/fieldPath").asString()) {
+    return switch (variable.at("/valueFrom/fieldRef/fieldPath").asString("")) {
       case "metadata.name" -> name;
       case "status.podIP" -> host.inside();
       case "" ->
@@ -218,7 +218,7 @@ final class ImitatedPod {
 
   private static List<String> words(JsonNode command) {
     List<String> words = new ArrayList<>();
-    command.forEach(word -> words.add(word.asString()));
+    command.forEach(word -> words.add(word.asString("")));
     return words;
   }
 

@@ -74,7 +74,7 @@ record RenderedRelease(String namespace, List<JsonNode> objects) {
   boolean hasHook(String event) {
     return objects.stream()
         .anyMatch(
-            object -> object.at("/metadata/annotations/helm.sh~1hook").asString().equals(event));
+            object -> object.at("/metadata/annotations/helm.sh~1hook").asString("").equals(event));
   }
 
   /** The spec of a component's pods. */
@@ -82,7 +82,7 @@ record RenderedRelease(String namespace, List<JsonNode> objects) {
     return objects.stream()
         .map(object -> object.at("/spec/template"))
         .filter(pod ->
-            pod.at("/metadata/labels/app.kubernetes.io~1component").asString().equals(component))
+            pod.at("/metadata/labels/app.kubernetes.io~1component").asString("").equals(component))
         .findFirst()
         .orElseThrow()
         .path("spec");
@@ -94,10 +94,10 @@ record RenderedRelease(String namespace, List<JsonNode> objects) {
         pod.findValues("configMap").stream().map(map -> map.path("name")).toList();
     Map<String, String> files = new HashMap<>();
     objects.stream()
-        .filter(object -> object.path("kind").asString().equals("ConfigMap"))
+        .filter(object -> object.path("kind").asString("").equals("ConfigMap"))
         .filter(object -> names.contains(object.at("/metadata/name")))
         .flatMap(object -> object.path("data").properties().stream())
-        .forEach(file -> files.put(file.getKey(), file.getValue().asString()));
+        .forEach(file -> files.put(file.getKey(), file.getValue().asString("")));
     return files;
   }
 }

@@ -29,9 +29,9 @@ record ReplicaDrift(CheckedGroup group, CheckedProcess replica) {
     for (int attempt = 0; attempt < STATUS_ATTEMPTS; attempt++) {
       String status = shell.run(List.of("status", GroupShape.MASTER, "--json")).output();
       for (JsonNode finding : JsonOutput.parse(status).path("findings")) {
-        if (finding.path("code").asString().matches("setting-drift|acl-users")
-            && finding.path("text").asString().contains(" on " + replica.address() + " ")) {
-          List<String> words = List.of(finding.path("command").asString().split(" "));
+        if (finding.path("code").asString("").matches("setting-drift|acl-users")
+            && finding.path("text").asString("").contains(" on " + replica.address() + " ")) {
+          List<String> words = List.of(finding.path("command").asString("").split(" "));
           if (!words.get(0).equals("sentinel")) {
             throw new RuleViolation("a drift has no command as its remedy: " + finding);
           }

@@ -164,7 +164,7 @@ public final class ComparisonCheck extends SeededCheck<ComparedScenario> {
     ObjectNode differences = summary.putObject("differences");
     for (long seed : seeds) {
       Report report = Objects.requireNonNull(reports.get(seed));
-      grades.put(report.grade(), grades.path(report.grade()).asInt() + 1);
+      grades.put(report.grade(), grades.path(report.grade()).asInt(0) + 1);
       if (report.isFailure()) {
         failed.add(seed);
       }

@@ -14,8 +14,8 @@ record SiteFindings(List<JsonNode> all) {
   static SiteFindings parse(String status) throws IOException {
     List<JsonNode> all = new ArrayList<>();
     for (JsonNode finding : JsonOutput.parse(status).path("masters").path(0).path("findings")) {
-      if (!finding.path("severity").asString().equals("advice")
-          && finding.path("code").asString().matches(".*(standby|source|primaries).*")) {
+      if (!finding.path("severity").asString("").equals("advice")
+          && finding.path("code").asString("").matches(".*(standby|source|primaries).*")) {
         all.add(finding);
       }
     }
@@ -28,7 +28,7 @@ record SiteFindings(List<JsonNode> all) {
 
   SiteFindings critical() {
     return new SiteFindings(
-        all.stream().filter(f -> f.path("severity").asString().equals("critical")).toList());
+        all.stream().filter(f -> f.path("severity").asString("").equals("critical")).toList());
   }
 
   /** The printed command that copies the source again, without its connection options. */
@@ -46,7 +46,7 @@ record SiteFindings(List<JsonNode> all) {
     List<String> words = new ArrayList<>();
     for (JsonNode argument : arguments) {
       if (argument.isString()) {
-        words.add(argument.asString());
+        words.add(argument.asString(""));
       }
     }
     return words;
@@ -57,7 +57,7 @@ record SiteFindings(List<JsonNode> all) {
     return isEmpty()
         ? "OK"
         : all.stream()
-            .map(f -> f.path("code").asString() + ": " + f.path("text").asString())
+            .map(f -> f.path("code").asString("") + ": " + f.path("text").asString(""))
             .collect(Collectors.joining("; "));
   }
 }
