@@ -76,7 +76,6 @@ public final class DataServer implements AutoCloseable {
       if (!ignored.isEmpty()) {
         log.info("Directives accepted but ignored by this server: {}", String.join(", ", ignored));
       }
-      open(engine);
       net = new NetServer(group, engine, sockets, prefetcher());
       net.shareDirectMemoryWith(engine.memory().pages()::allocatedBytes);
       engine
@@ -88,9 +87,8 @@ public final class DataServer implements AutoCloseable {
             }
             end.accept(status);
           });
-      boolean mustLoad = open(persistence);
-      net.listen();
-      engine.port(net.port());
+      boolean mustLoad = bindAndOpenFiles();
+      net.serve();
       group.execute(SchedulerTimeSlice::requestShortSlice);
       group.execute(
           () -> replication.setDialer(new MasterDialer(group, net, engine, names), transfers));
@@ -100,6 +98,23 @@ public final class DataServer implements AutoCloseable {
     } catch (ServerConfigException | ListenException | RuntimeException e) {
       helpers.forEach(HelperThread::close);
       group.shutdownGracefully(0, 0, TimeUnit.SECONDS).awaitUninterruptibly();
+      throw e;
+    }
+  }
+
+  /**
+   * Binds first, as Redis does. Until then, the files may belong to a server that is still running.
+   *
+   * @return whether there is data to load
+   */
+  private boolean bindAndOpenFiles() throws ServerConfigException, ListenException {
+    net.bind();
+    engine.port(net.port());
+    try {
+      open(engine);
+      return open(persistence);
+    } catch (ServerConfigException | RuntimeException e) {
+      net.listeners().close();
       throw e;
     }
   }

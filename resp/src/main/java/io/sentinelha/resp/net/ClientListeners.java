@@ -23,6 +23,7 @@ public final class ClientListeners {
   private final List<Channel> plain = new ArrayList<>();
   private final List<Channel> encrypted = new ArrayList<>();
   private @Nullable UnixListener unix;
+  private boolean isAccepting;
 
   ClientListeners(
       IoEventLoopGroup group,
@@ -34,16 +35,26 @@ public final class ClientListeners {
   }
 
   void open() throws ListenException {
-    if (!settings.unixSocket.value().isEmpty()) {
-      Path file = Path.of(settings.unixSocket.value()).toAbsolutePath();
-      int mode = Integer.parseInt(settings.unixMode.value(), 8);
-      unix = UnixListener.open(group, bootstrap(false), file, mode, settings.unixGroup.value());
-    }
     if (settings.port.value() != 0) {
       open((int) settings.port.value());
     }
     if (settings.tls.port.value() != 0) {
       encrypted.addAll(open((int) settings.tls.port.value(), true));
+    }
+    // Last, because this replaces the socket of a running server, which a port in use reveals.
+    if (!settings.unixSocket.value().isEmpty()) {
+      Path file = Path.of(settings.unixSocket.value()).toAbsolutePath();
+      int mode = Integer.parseInt(settings.unixMode.value(), 8);
+      unix = UnixListener.open(group, bootstrap(false), file, mode, settings.unixGroup.value());
+    }
+  }
+
+  void accept() {
+    isAccepting = true;
+    plain.forEach(channel -> channel.config().setAutoRead(true));
+    encrypted.forEach(channel -> channel.config().setAutoRead(true));
+    if (unix != null) {
+      unix.channel().config().setAutoRead(true);
     }
   }
 
@@ -54,7 +65,7 @@ public final class ClientListeners {
 
   private List<Channel> open(int port, boolean tls) throws ListenException {
     if (settings.bind.value().isBlank()) {
-      if (unix == null) {
+      if (settings.unixSocket.value().isEmpty()) {
         throw new ListenException(
             "nothing", port, "bind is empty, and there is no unixsocket", null);
       }
@@ -71,6 +82,7 @@ public final class ClientListeners {
   private ServerBootstrap bootstrap(boolean tls) {
     return new ServerBootstrap()
         .group(group)
+        .option(ChannelOption.AUTO_READ, isAccepting)
         .option(ChannelOption.SO_BACKLOG, (int) settings.backlog.value())
         .option(ChannelOption.RECVBUF_ALLOCATOR, new AcceptBatch())
         .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
@@ -116,7 +128,8 @@ public final class ClientListeners {
     encrypted.forEach(Channel::close);
   }
 
-  void close() {
+  /** Closes all listeners, and removes the Unix socket. Must not be called on the event loop. */
+  public void close() {
     plain.forEach(channel -> channel.close().awaitUninterruptibly());
     encrypted.forEach(channel -> channel.close().awaitUninterruptibly());
     if (unix != null) {

@@ -95,10 +95,21 @@ public final class NetServer {
   }
 
   /** Opens the configured listeners. Must not be called on the event loop. */
-  @SuppressWarnings("FutureReturnValueIgnored") // The timer ends with the loop.
   public void listen() throws ListenException {
-    loop.scheduleAtFixedRate(this::cron, CRON_MILLIS, CRON_MILLIS, TimeUnit.MILLISECONDS);
+    bind();
+    serve();
+  }
+
+  /** As {@link #listen}, but clients wait in the sockets' backlog until {@link #serve}. */
+  public void bind() throws ListenException {
     listeners.open();
+  }
+
+  /** Starts to accept clients, and to run the periodic tasks. */
+  @SuppressWarnings("FutureReturnValueIgnored") // The timer ends with the loop.
+  public void serve() {
+    loop.scheduleAtFixedRate(this::cron, CRON_MILLIS, CRON_MILLIS, TimeUnit.MILLISECONDS);
+    listeners.accept();
   }
 
   public ClientListeners listeners() {
