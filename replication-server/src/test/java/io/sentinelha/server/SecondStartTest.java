@@ -108,4 +108,15 @@ final class SecondStartTest {
       assertThat(client.call("PING")).isEqualTo("+PONG\r\n");
     }
   }
+
+  @Test
+  void aConfigurationCheckKeepsTheFenceOfTheRunningServer() throws Exception {
+    try (DataServer _ = start()) {
+      Path file = fence();
+
+      DataServer.check(config(), /* withFiles= */ true);
+
+      assertThat(file).hasContent(FENCED);
+    }
+  }
 }

@@ -33,11 +33,8 @@ final class FenceState {
     this.persistence = persistence;
   }
 
-  /**
-   * Restores the fence at start-up. Throws {@link IllegalArgumentException} if it is unreadable.
-   */
+  /** Lifts a restored fence if this server starts as a master. */
   void start(boolean isReplica) {
-    read();
     if (!isFenced) {
       return;
     }
@@ -55,7 +52,8 @@ final class FenceState {
     return persistence.directory().resolve("replication.fence");
   }
 
-  private void read() {
+  /** Restores the fence. Throws {@link IllegalArgumentException} if it is unreadable. */
+  void read() {
     if (!Files.exists(path())) {
       return;
     }

@@ -57,7 +57,7 @@ public final class RoleManager {
 
   private void start() {
     engine.replica(replicaOf.master() != null);
-    unmanaged.start();
+    unmanaged.open();
   }
 
   @Nullable Master master() {

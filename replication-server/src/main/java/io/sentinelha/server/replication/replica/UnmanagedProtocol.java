@@ -63,7 +63,13 @@ public final class UnmanagedProtocol {
     return !fence.isFenced() || parts.settings().syncReplicas.value() > 0;
   }
 
-  void start() {
+  /** Writes nothing, because a check of the configuration calls this beside a running server. */
+  void open() {
+    fence.read();
+  }
+
+  /** Applies a restart once the data is loaded. */
+  public void restarted() {
     fence.start(parts.engine().isReplica());
   }
 
