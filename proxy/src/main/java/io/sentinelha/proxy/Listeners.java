@@ -73,9 +73,7 @@ final class Listeners {
     if (!master.unixSocket.value().isEmpty()) {
       Path file = Path.of(master.unixSocket.value()).toAbsolutePath();
       // If the proxy replaced a live socket, its owner would delete the new one when it exits.
-      if (UnixListener.isListening(file)) {
-        throw new ListenException(file, "another process listens on it: stop that one first", null);
-      }
+      UnixListener.requireUnused(file);
       int mode = Integer.parseInt(master.unixMode.value(), 8);
       UnixListener socket =
           UnixListener.open(

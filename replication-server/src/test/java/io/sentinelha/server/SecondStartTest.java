@@ -9,6 +9,9 @@ import io.sentinelha.server.config.ServerConfig;
 import io.sentinelha.server.config.ServerConfigException;
 import io.sentinelha.testkit.FreePorts;
 import io.sentinelha.testkit.RawClient;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -88,6 +91,32 @@ final class SecondStartTest {
     try (DataServer _ = start("--unixsocket", socket.toString())) {
       assertRefused("--unixsocket", socket.toString());
 
+      assertThat(UnixListener.isListening(socket)).isTrue();
+    }
+  }
+
+  @Test
+  void withoutAPortTheUnixSocketRefusesASecondStart() throws Exception {
+    Path socket = directory.resolve("s");
+    String[] onlySocket = {"--port 0", "--unixsocket", socket.toString()};
+    try (DataServer _ = start(onlySocket)) {
+      assertThatThrownBy(() -> start(onlySocket))
+          .isInstanceOf(ListenException.class)
+          .hasMessageContaining("another process listens on it");
+
+      assertThat(UnixListener.isListening(socket)).isTrue();
+    }
+  }
+
+  @Test
+  void withoutAPortTheSocketOfAKilledServerIsReplaced() throws Exception {
+    Path socket = directory.resolve("s");
+    try (ServerSocketChannel killed = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
+      killed.bind(UnixDomainSocketAddress.of(socket));
+    }
+    assertThat(socket).exists();
+
+    try (DataServer _ = start("--port 0", "--unixsocket", socket.toString())) {
       assertThat(UnixListener.isListening(socket)).isTrue();
     }
   }

@@ -43,10 +43,23 @@ public final class ClientListeners {
     }
     // Last, because this replaces the socket of a running server, which a port in use reveals.
     if (!settings.unixSocket.value().isEmpty()) {
-      Path file = Path.of(settings.unixSocket.value()).toAbsolutePath();
+      Path file = unixSocket();
       int mode = Integer.parseInt(settings.unixMode.value(), 8);
       unix = UnixListener.open(group, bootstrap(false), file, mode, settings.unixGroup.value());
     }
+  }
+
+  /** As {@link #open()}. Without a port, only the Unix socket can reveal a running server. */
+  void openExclusively() throws ListenException {
+    boolean hasPort = settings.port.value() != 0 || settings.tls.port.value() != 0;
+    if (!hasPort && !settings.unixSocket.value().isEmpty()) {
+      UnixListener.requireUnused(unixSocket());
+    }
+    open();
+  }
+
+  private Path unixSocket() {
+    return Path.of(settings.unixSocket.value()).toAbsolutePath();
   }
 
   void accept() {

@@ -96,13 +96,16 @@ public final class NetServer {
 
   /** Opens the configured listeners. Must not be called on the event loop. */
   public void listen() throws ListenException {
-    bind();
+    listeners.open();
     serve();
   }
 
-  /** As {@link #listen}, but clients wait in the sockets' backlog until {@link #serve}. */
+  /**
+   * Opens the listeners, and fails if another server still has them. Clients wait in the sockets'
+   * backlog until {@link #serve}.
+   */
   public void bind() throws ListenException {
-    listeners.open();
+    listeners.openExclusively();
   }
 
   /** Starts to accept clients, and to run the periodic tasks. */

@@ -75,6 +75,13 @@ public record UnixListener(Channel channel, Path file) {
     }
   }
 
+  /** Refuses a socket that {@link #open} would take away from a running process. */
+  public static void requireUnused(Path file) throws ListenException {
+    if (isListening(file)) {
+      throw new ListenException(file, "another process listens on it: stop that one first", null);
+    }
+  }
+
   /** Whether a process accepts connections at this socket. */
   public static boolean isListening(Path file) {
     try (SocketChannel probe = SocketChannel.open(UnixDomainSocketAddress.of(file))) {
