@@ -165,6 +165,27 @@ final class SupervisorDaemonTest {
     }
   }
 
+  /** A script may take the open port to mean that the server has started, and stop it at once. */
+  @Test
+  void sigtermAfterTheServerHasBoundItsSocketsWaitsForItsStart() throws Exception {
+    Path pipe = folder.resolve("pipe.acl");
+    new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor();
+    Path socket = folder.resolve("s.sock");
+    String lines = "port 0\nappendonly yes\nunixsocket %s\naclfile %s\n".formatted(socket, pipe);
+    Path config = Files.writeString(folder.resolve("server.conf"), lines);
+    try (ChildProcess daemon = Programs.startSentinel(folder, "server", config.toString())) {
+      try (OutputStream _ = Files.newOutputStream(pipe)) { // Opens when it is being read.
+        assertThat(socket).exists();
+        daemon.signal("TERM");
+      }
+
+      assertThat(daemon.awaitExit()).as(daemon.output()).isZero();
+      assertThat(daemon.output()).contains("ready to exit");
+      assertThat(folder.resolve("appendonlydir/appendonly.aof.manifest")).exists();
+      assertThat(socket).doesNotExist();
+    }
+  }
+
   /** A save reads the configuration file first, so a pipe in its place acts as a hung disk. */
   @Test
   void aHungDiskDoesNotPreventShutdown() throws Exception {

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
@@ -72,7 +73,7 @@ public final class ServerCommand implements Callable<Integer> {
     CountDownLatch end = new CountDownLatch(1);
     AtomicInteger status = new AtomicInteger();
     try (DataServer server = start(config, end, status);
-        PidFile pidFile = acceptSignals(server, directory, config);
+        PidFile pidFile = PidFile.write(directory, config.word("pidfile").orElse(""));
         ReplicaWarmUp warmUp =
             new ReplicaWarmUp(
                 server::needsWarmUp, ScratchServer::start, ReplicaWarmUp.Pace.USUAL)) {
@@ -126,11 +127,12 @@ public final class ServerCommand implements Callable<Integer> {
     }
   }
 
-  /** Installs signal handlers first: a reader of the pid file may send a signal at once. */
-  private static PidFile acceptSignals(DataServer server, Path directory, ServerConfig config) {
+  /** A signal can come as soon as the port is open. As in Redis, it waits for the start to end. */
+  @SuppressWarnings("FutureReturnValueIgnored") // The server logs a shutdown that fails.
+  private static void acceptSignals(CompletableFuture<DataServer> started) {
     GracefulShutdown.PROCESS.registerSignalHandlers(
-        server::requestEnd, server::requestEndOnInterrupt);
-    return PidFile.write(directory, config.word("pidfile").orElse(""));
+        () -> started.thenAccept(DataServer::requestEnd),
+        () -> started.thenAccept(DataServer::requestEndOnInterrupt));
   }
 
   /** Invalid values fall back to defaults here; the server rejects them when it starts. */
@@ -157,14 +159,19 @@ public final class ServerCommand implements Callable<Integer> {
   }
 
   private static DataServer start(ServerConfig config, CountDownLatch end, AtomicInteger status) {
+    CompletableFuture<DataServer> started = new CompletableFuture<>();
+    acceptSignals(started);
     try {
-      return DataServer.start(
-          config,
-          code -> {
-            status.set(code);
-            end.countDown();
-          },
-          word -> LoggingSetup.level(level(word)));
+      DataServer server =
+          DataServer.start(
+              config,
+              code -> {
+                status.set(code);
+                end.countDown();
+              },
+              word -> LoggingSetup.level(level(word)));
+      started.complete(server);
+      return server;
     } catch (ServerConfigException e) {
       throw CommandFailedException.invalidConfig(e.getMessage());
     } catch (ListenException e) {
