@@ -41,7 +41,7 @@ record NodeEvents(
       case Event.HelloHeard e -> {
         node.link.receivedOnPubsub(ctx.now);
         new AddressReuse(ctx, registry, master).helloReceived(node, e.payload());
-        new HelloHandler(ctx, registry).receiveThrough(master, e.payload());
+        new HelloHandler(ctx, registry).receiveThrough(master, node, e.payload());
       }
       case Event.HelloRequested _ -> {
         node.hello.request(ctx.now + REQUESTED_HELLO_MILLIS);

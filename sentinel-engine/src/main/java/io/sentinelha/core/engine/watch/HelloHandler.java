@@ -42,7 +42,7 @@ public record HelloHandler(EngineContext ctx, MasterRegistry registry) {
 
   /** Processes a hello that a peer has sent directly. */
   public void receive(String payload) {
-    receive(payload, Optional.empty());
+    receive(payload, Optional.empty(), /* mayBeLate= */ false);
   }
 
   /**
@@ -50,18 +50,21 @@ public record HelloHandler(EngineContext ctx, MasterRegistry registry) {
    * master, or a client of one group could add voters to another. If a server is monitored under
    * two names, each has its own subscription.
    */
-  public void receiveThrough(MonitoredMaster owner, String payload) {
-    receive(payload, Optional.of(owner));
+  public void receiveThrough(MonitoredMaster owner, DataNode node, String payload) {
+    receive(payload, Optional.of(owner), /* mayBeLate= */ node != owner.node());
   }
 
-  private void receive(String payload, Optional<MonitoredMaster> owner) {
+  private void receive(String payload, Optional<MonitoredMaster> owner, boolean mayBeLate) {
     Optional<HelloMessage> parsed = HelloMessage.parse(payload);
     if (parsed.isEmpty()) {
       return;
     }
     HelloMessage hello = parsed.get();
     if (hello.runId().equals(ctx.myId)) {
-      checkDuplicateId(hello.from());
+      // A lagging replica can deliver what this supervisor sent from its address before a restart.
+      if (!mayBeLate) {
+        checkDuplicateId(hello.from());
+      }
       return;
     }
     if (!ctx.identity.resolvesNames() && hello.hasNames()) {

@@ -101,6 +101,42 @@ final class HelloHandlerTest {
     subject.feed(new Event.HelloHeard(subscription.link(), subscription.attempt(), payload));
   }
 
+  /**
+   * Publishes a hello on a node, after this supervisor has sent its own, and returns the events.
+   */
+  private static List<String> hearOwnIdFromAnotherAddress(Endpoint node) {
+    EngineFixture subject = withReplicas();
+    subject.advance(100);
+    subject.connect(new Endpoint("10.0.0.2", 6379));
+    subject.advance(100);
+    Effect.Open commands = subject.channel(node);
+    Effect.Open subscription =
+        subscriptions(subject).stream()
+            .filter(open -> open.link() == commands.link())
+            .toList()
+            .getLast();
+    subject.opened(subscription);
+    subject.advance(900);
+
+    subject.feed(
+        new Event.HelloHeard(
+            subscription.link(), subscription.attempt(), hello(EngineFixture.ME, 9, 0, 1, 0)));
+    return subject.announced();
+  }
+
+  @Test
+  void theOwnIdFromAnotherAddressOnTheMasterIsADuplicate() {
+    assertThat(hearOwnIdFromAnotherAddress(EngineFixture.MASTER))
+        .anyMatch(line -> line.startsWith("+sentinel-same-id 10.0.1.9 26379"));
+  }
+
+  /** The supervisor has restarted with a new address, and the replica lags. */
+  @Test
+  void aFormerOwnHelloOnAReplicaIsNoDuplicate() {
+    assertThat(hearOwnIdFromAnotherAddress(new Endpoint("10.0.0.2", 6379)))
+        .noneMatch(line -> line.startsWith("+sentinel-same-id"));
+  }
+
   @Test
   void theOwnHelloIsIgnored() {
     EngineFixture subject = EngineFixture.fresh();
