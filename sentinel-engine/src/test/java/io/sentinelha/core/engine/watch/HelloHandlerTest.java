@@ -112,7 +112,7 @@ final class HelloHandlerTest {
     Effect.Open commands = subject.channel(node);
     Effect.Open subscription =
         subscriptions(subject).stream()
-            .filter(open -> open.link() == commands.link())
+            .filter(open -> open.link().equals(commands.link()))
             .toList()
             .getLast();
     subject.opened(subscription);
