@@ -112,6 +112,7 @@ public final class DataServer implements AutoCloseable {
     engine.port(net.port());
     try {
       open(engine);
+      replication.start();
       return open(persistence);
     } catch (ServerConfigException | RuntimeException e) {
       net.listeners().close();

@@ -133,6 +133,11 @@ public final class Replication implements CommandFamily {
     registerWaits(registry, parts, failover, acks, synced);
   }
 
+  /** Call after the engine is opened. Unlike that, this may write to the data directory. */
+  public void start() {
+    upstream().unmanaged().start();
+  }
+
   private void registerWaits(
       DataCommandRegistry registry,
       ReplicationContext parts,

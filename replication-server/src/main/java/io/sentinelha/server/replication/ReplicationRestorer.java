@@ -66,7 +66,6 @@ record ReplicationRestorer(
   }
 
   private void started(@Nullable SavedReplicationPosition position) {
-    upstream.unmanaged().restarted();
     parts.ranking().start(position, parts.engine().databases().keyCount() == 0);
     parts.participant().restarted(position);
     synced.started();

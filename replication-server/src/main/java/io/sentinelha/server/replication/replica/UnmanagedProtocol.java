@@ -68,8 +68,8 @@ public final class UnmanagedProtocol {
     fence.read();
   }
 
-  /** Applies a restart once the data is loaded. */
-  public void restarted() {
+  /** Lifts the saved fence if this server starts as a master. */
+  public void start() {
     fence.start(parts.engine().isReplica());
   }
 
