@@ -79,8 +79,7 @@ public final class Daemon {
     return daemon -> {
       ConfigSource source = ConfigSource.fromArguments(daemon.arguments());
       if (hasStateDirectory) {
-        source =
-            source.withStateDirectory(Files.createDirectories(daemon.home.resolve("its state")));
+        source = source.withStateDirectory(Files.createDirectories(daemon.stateDirectory()));
       }
       Supervisor started =
           Supervisor.start(
@@ -173,6 +172,11 @@ public final class Daemon {
 
   private static void shell(String line) throws Exception {
     assertThat(new ProcessBuilder("sh", "-c", line).start().waitFor()).as(line).isZero();
+  }
+
+  /** Used only by a supervisor that was given one. */
+  public Path stateDirectory() {
+    return home.resolve("its state");
   }
 
   public String address() {

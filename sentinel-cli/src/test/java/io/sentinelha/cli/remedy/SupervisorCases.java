@@ -45,6 +45,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Faults of the supervisors, their files and their cluster. */
 final class SupervisorCases {
@@ -171,6 +172,38 @@ final class SupervisorCases {
               first.start();
               group.awaitDiscovery();
             });
+  }
+
+  @Ends(SAME_ID)
+  static void copiedStateDirectory(RemedyGroup group) throws Exception {
+    group.start(2, 0);
+    Daemon first = group.newSupervisor();
+    Daemon copy = group.newSupervisor();
+    first.program = Daemon.supervisor("1.0", true);
+    copy.program = first.program;
+    first.start();
+    Files.createDirectories(copy.stateDirectory());
+    Files.copy(stateFile(first), stateFile(copy));
+    copy.start();
+    group
+        .see(SAME_ID)
+        .follow(
+            "if the --state-dir is a copy, stop that supervisor and empty it",
+            () -> {
+              copy.stop();
+              try (Stream<Path> files = Files.list(copy.stateDirectory())) {
+                for (Path file : files.toList()) {
+                  Files.delete(file);
+                }
+              }
+              copy.start();
+              first.start();
+              group.awaitDiscovery();
+            });
+  }
+
+  private static Path stateFile(Daemon supervisor) {
+    return supervisor.stateDirectory().resolve(supervisor.file.getFileName() + ".state.json");
   }
 
   @Ends(CONFIG_OUTDATED)

@@ -91,7 +91,9 @@ final class SelfCheck {
   private static Finding sameId(String other) {
     return FindingCode.SAME_ID.warning(
         "has the same id as " + other + ": both count as one",
-        "if the file is a copy, delete 'sentinel myid' in one; if both run on one file, give each its own; then restart both");
+        "if the file is a copy, delete 'sentinel myid' in one; if the --state-dir is a copy, stop"
+            + " that supervisor and empty it; if both run on one file, give each its own; then"
+            + " restart both");
   }
 
   /** Does file I/O, so it must not run on an event loop. */

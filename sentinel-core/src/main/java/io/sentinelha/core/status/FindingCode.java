@@ -308,7 +308,8 @@ public enum FindingCode {
   SAME_ID(
       Section.SUPERVISOR,
       "Two supervisors have one ID, so they count as one voter.",
-      "Delete `sentinel myid` from the copied file, and restart both."),
+      "Stop the copy. Delete `sentinel myid` from its file, and empty its `--state-dir` if that was"
+          + " copied too. Then restart both."),
   TILT(
       Section.SUPERVISOR,
       "The supervisor has stalled for seconds, and starts no automatic failover until tilt mode ends.",
