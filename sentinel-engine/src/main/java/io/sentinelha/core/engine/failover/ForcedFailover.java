@@ -5,6 +5,7 @@ import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.model.FailoverReason;
 import io.sentinelha.core.engine.model.GroupMode;
 import io.sentinelha.core.engine.model.MonitoredMaster;
+import java.util.Optional;
 
 /** Executes SENTINEL FAILOVER. No failover may be in progress. */
 public record ForcedFailover(EngineContext ctx, MonitoredMaster master) {
@@ -27,7 +28,7 @@ public record ForcedFailover(EngineContext ctx, MonitoredMaster master) {
           requestId,
           "NOQUORUM The failover of a lossless group needs a majority of the supervisors. Start the others. If they are lost, see 'Two machines are gone' in the manual's when-something-breaks.md");
     } else if (!isCoordinated) {
-      new Candidacy(ctx, master).start(new FailoverReason.Forced());
+      new Candidacy(ctx, master).start(new FailoverReason.Forced(Optional.empty()));
       ctx.answer(requestId, EngineReply.OK);
     } else if (new FailoverAbort(ctx, master).isUnreachable()) {
       ctx.answer(requestId, FailoverAbort.cannotPause("it cannot be reached"));

@@ -29,11 +29,20 @@ public sealed interface FailoverReason
     return this instanceof Coordinated || this instanceof SwitchoverRequest;
   }
 
+  /** The node whose data an operator has chosen to keep, at the cost of all other copies. */
+  default Optional<Endpoint> keep() {
+    return Optional.empty();
+  }
+
   /** The quorum has marked the master as down. */
   record Automatic() implements FailoverReason {}
 
-  /** An operator sent SENTINEL FAILOVER. It needs other votes only in a lossless group. */
-  record Forced() implements FailoverReason {}
+  /**
+   * An operator sent SENTINEL FAILOVER. It needs other votes only in a lossless group.
+   *
+   * @param keep the node that is to be the master; empty for the best replica
+   */
+  record Forced(Optional<Endpoint> keep) implements FailoverReason {}
 
   /** The same with COORDINATED, whose reply waits until writes are paused. */
   record Coordinated(long requestId) implements FailoverReason {
