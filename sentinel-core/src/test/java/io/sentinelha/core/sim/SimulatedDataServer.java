@@ -10,6 +10,7 @@ import io.sentinelha.core.engine.HandoverRequest;
 import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.KeyStats;
 import io.sentinelha.core.engine.LinkRequest;
+import io.sentinelha.core.engine.MemoryUse;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.model.NodeSnapshot;
@@ -770,7 +771,8 @@ public final class SimulatedDataServer extends SimulatedHost {
                 ? aof.state(world.scheduler.now(), replica)
                 : AofState.NONE,
             hasSkippedCommands ? 1 : 0,
-            OptionalLong.empty()),
+            OptionalLong.empty(),
+            MemoryUse.UNKNOWN),
         replication.synchronizing(),
         Map.of(),
         replication.silent());

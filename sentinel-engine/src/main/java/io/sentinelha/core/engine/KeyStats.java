@@ -20,7 +20,8 @@ public record KeyStats(
     boolean hasSkippedCommands,
     AofState aof,
     long unexpectedErrors,
-    OptionalLong backlogStart) {
+    OptionalLong backlogStart,
+    MemoryUse memory) {
 
   /** What the process loaded when it started, or in its last full sync. */
   public enum Load {
@@ -31,5 +32,14 @@ public record KeyStats(
   }
 
   public static final KeyStats UNKNOWN =
-      new KeyStats(0, 0, Load.UNKNOWN, false, false, AofState.NONE, 0, OptionalLong.empty());
+      new KeyStats(
+          0,
+          0,
+          Load.UNKNOWN,
+          false,
+          false,
+          AofState.NONE,
+          0,
+          OptionalLong.empty(),
+          MemoryUse.UNKNOWN);
 }

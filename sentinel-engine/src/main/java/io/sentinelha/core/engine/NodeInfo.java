@@ -406,7 +406,11 @@ public record NodeInfo(
           skipped > 0,
           isBundled || !flag("aof_enabled") ? AofState.NONE : aof(),
           skipped,
-          isWhole ? number(text("repl_backlog_first_byte_offset")) : OptionalLong.empty());
+          isWhole ? number(text("repl_backlog_first_byte_offset")) : OptionalLong.empty(),
+          new MemoryUse(
+              count("maxmemory"),
+              count("used_memory") - count("mem_not_counted_for_evict"),
+              text("maxmemory_policy")));
     }
 
     /**

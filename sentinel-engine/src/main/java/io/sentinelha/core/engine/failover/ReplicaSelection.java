@@ -182,6 +182,7 @@ public final class ReplicaSelection {
           new Preference<>(
               ReplicaData::weightOfDoubts,
               (r, best, c) -> data(r, c) + "; the best one: " + data(best, c)),
+          new Preference<>(MemoryFit::wouldEvict, (r, best, c) -> MemoryFit.describe(r)),
           new Preference<>((r, c) -> !ZoneRules.isPreferred(r, c), (r, best, c) -> zones(r, c)),
           new Preference<>(
               (r, c) -> r.info().priority(),

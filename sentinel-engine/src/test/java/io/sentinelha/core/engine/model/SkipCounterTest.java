@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.engine.AofState;
 import io.sentinelha.core.engine.KeyStats;
+import io.sentinelha.core.engine.MemoryUse;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
@@ -15,7 +16,15 @@ final class SkipCounterTest {
 
   private static KeyStats stats(long errors, OptionalLong backlogStart) {
     return new KeyStats(
-        0, 0, KeyStats.Load.NOTHING, false, errors > 0, AofState.NONE, errors, backlogStart);
+        0,
+        0,
+        KeyStats.Load.NOTHING,
+        false,
+        errors > 0,
+        AofState.NONE,
+        errors,
+        backlogStart,
+        MemoryUse.UNKNOWN);
   }
 
   private void see(long errors) {
