@@ -47,15 +47,20 @@ public final class Addresses {
 
   /**
    * A name's addresses in the system's order, for a process that others know by the source address
-   * of its connections. If it does not listen on IPv6, IPv4 therefore comes first.
+   * of its connections. If it does not listen on IPv6, IPv4 therefore comes first. Loopback
+   * addresses come last, because they are of no use to other machines.
    *
    * @param bind the entries of its {@code bind} directive; empty for all addresses
    */
   public static List<InetAddress> of(String host, List<String> bind) throws UnknownHostException {
-    List<InetAddress> all = List.of(InetAddress.getAllByName(host));
+    return inOrder(List.of(InetAddress.getAllByName(host)), bind);
+  }
+
+  static List<InetAddress> inOrder(List<InetAddress> all, List<String> bind) {
     boolean listensOnIpv6 =
         bind.isEmpty() || bind.stream().anyMatch(at -> at.contains(":") && !at.matches("-?::1"));
-    return listensOnIpv6 ? all : ipv4First(all);
+    return (listensOnIpv6 ? all : ipv4First(all))
+        .stream().sorted(Comparator.comparing(InetAddress::isLoopbackAddress)).toList();
   }
 
   /**

@@ -35,6 +35,19 @@ final class AddressesTest {
   }
 
   @Test
+  void loopbackAddressesComeLast() throws IOException {
+    InetAddress ownSix = InetAddress.getByName("::1");
+    InetAddress six = InetAddress.getByName("2001:db8::1");
+    InetAddress four = InetAddress.getByName("192.0.2.1");
+    List<InetAddress> all = List.of(ownSix, Addresses.LOOPBACK, six, four);
+
+    assertThat(Addresses.inOrder(all, List.of()))
+        .containsExactly(six, four, ownSix, Addresses.LOOPBACK);
+    assertThat(Addresses.inOrder(all, List.of("0.0.0.0")))
+        .containsExactly(four, six, Addresses.LOOPBACK, ownSix);
+  }
+
+  @Test
   void aSourceAddressRulesOutTheOtherFamily() throws IOException {
     InetAddress six = InetAddress.getByName("2001:db8::1");
     InetAddress four = InetAddress.getByName("192.0.2.1");

@@ -30,7 +30,8 @@ import org.slf4j.LoggerFactory;
  * record, and neither says anything about the server.
  *
  * <p>Of several addresses, a name has one at a time, which clients are given too. It is the first
- * that accepts a connection, and it stays until it fails while another one accepts.
+ * that accepts a connection, and it stays until it fails while another one accepts. A loopback
+ * address stays only while no other accepts, because clients on other machines cannot use it.
  */
 final class HostResolver implements AutoCloseable {
 
@@ -298,6 +299,8 @@ final class HostResolver implements AutoCloseable {
         if (name.address.filter(found::contains).isEmpty()) {
           name.address = Optional.of(choice.orElse(found.get(0)));
           name.isConfirmed = false;
+        } else if (choice.isPresent()) {
+          name.address = choice;
         }
       }
       isFirstFailure = found.isEmpty() && !name.hasFailed;
@@ -322,10 +325,17 @@ final class HostResolver implements AutoCloseable {
   /** Probes before a new address is reported, so that clients are not given a dead one first. */
   private Optional<String> chooseAgain(Name name, List<String> found) {
     int port;
+    Optional<String> kept;
     synchronized (names) {
-      port = name.address.filter(found::contains).isPresent() ? 0 : name.port;
+      port = name.port;
+      kept = name.address.filter(found::contains);
     }
-    return port == 0 || found.size() < 2 ? Optional.empty() : prober.accepting(found, port);
+    boolean isMakeshift =
+        kept.filter(IpLiteral::isLoopback).isPresent() && !IpLiteral.isLoopback(found.getFirst());
+    if (found.size() < 2 || (kept.isPresent() && !isMakeshift)) {
+      return Optional.empty();
+    }
+    return port == 0 ? Optional.of(found.getFirst()) : prober.accepting(found, port);
   }
 
   @Override

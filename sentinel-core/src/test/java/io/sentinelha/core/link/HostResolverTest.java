@@ -174,6 +174,17 @@ final class HostResolverTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({"::1 10.0.0.1, 10.0.0.1", "::1, ::1", "none, ::1"})
+  void aSavedLoopbackAddressIsKeptOnlyWhileNoOtherAccepts(String listening, String chosen)
+      throws Exception {
+    accepting.addAll(List.of(listening.split(" ")));
+    try (HostResolver lookups = resolver(name -> List.of("10.0.0.1", "::1"), Map.of("a", "::1"))) {
+      connectTo(lookups, SERVER);
+      assertThat(news.poll(PATIENCE_SECONDS, TimeUnit.SECONDS)).contains(chosen);
+    }
+  }
+
   @Test
   void aNameOfSeveralMachinesStaysWithItsDeadServer() throws Exception {
     Endpoint later = new Endpoint("b", 6379);
