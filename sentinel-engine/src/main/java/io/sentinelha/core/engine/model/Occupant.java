@@ -16,7 +16,10 @@ public record Occupant(String runId, Evidence evidence) {
     OTHER_HELLOS,
     /** It was linked only to the last addresses of other names, and in the node's known role. */
     KNOWN_ROLE,
-    /** The same, but in another role. It is left alone until that changes, or a member answers. */
+    /**
+     * The same, but in another role; or it stands alone, with keys of an unknown history. It is
+     * left alone until that changes, or a member answers.
+     */
     UNVOUCHED,
     /** It is another group's. The node counts as down, and the server is not touched. */
     FOREIGN

@@ -26,6 +26,10 @@ import java.util.stream.Stream;
  *   <li>It replicates from or to unknown servers only, and shares no history with the group.
  * </ul>
  *
+ * <p>A lone server with keys of no history that a running member knows may be another
+ * application's, or the group's own after it has loaded an append-only file. It counts as down
+ * until its name resolves or a member connects to it, which is safe in both cases.
+ *
  * <p>A cache can answer for a deleted name, so the last two together outweigh a name that resolves.
  * Another group can also inherit several addresses, so new processes that are linked only to each
  * other must have the roles that the group knows.
@@ -76,12 +80,19 @@ public record AddressReuse(EngineContext ctx, MasterRegistry registry, Monitored
       if (isLinkedToAlias && !hasKnownRole(node, reply)) {
         return Evidence.UNVOUCHED;
       }
+      boolean hasUnknownKeys = linked.isEmpty() && reply.keys().orElse(0) > 0 && hasWitness(node);
+      if (hasUnknownKeys && earlier == Evidence.UNVOUCHED) {
+        return earlier;
+      }
       boolean isNew =
           isSameProcess
               ? earlier != Evidence.NONE
               : isLinkedToAlias || !node.occupant.equals(Occupant.NONE);
       if (isNew && mayYetCarryHellos(node)) {
         return Evidence.AWAITED;
+      }
+      if (hasUnknownKeys) {
+        return Evidence.UNVOUCHED;
       }
       return isLinkedToAlias ? Evidence.KNOWN_ROLE : Evidence.NONE;
     }
@@ -151,6 +162,12 @@ public record AddressReuse(EngineContext ctx, MasterRegistry registry, Monitored
   private boolean sharesHistory(DataNode node, NodeInfo reply) {
     NodeData data = NodeData.UNKNOWN.updatedBy(reply, false);
     return members().anyMatch(other -> other != node && data.sharesIdWith(other.data()));
+  }
+
+  /** Whether another member is up and has the group's data, so that the group can do without it. */
+  private boolean hasWitness(DataNode node) {
+    return members()
+        .anyMatch(other -> other != node && !other.isDown() && other.data().history().isPresent());
   }
 
   /** A member whose connection has ended since its last INFO may have been replaced too. */

@@ -30,6 +30,9 @@ final class AddressReuseTest {
   private static final String NEW_MASTER = "run_id:new\r\nrole:master";
   private static final String FOLLOWS_BY_ADDRESS =
       "run_id:d\r\nrole:slave\r\nmaster_host:10.0.0.1\r\nmaster_port:6379";
+  private static final String FOLLOWS_BY_NAME =
+      "run_id:b\r\nrole:slave\r\nmaster_host:redis-1\r\nmaster_port:6379";
+  private static final String REPLICA_WITH_DATA = FOLLOWS_BY_NAME + data("group");
   private static final String WITH_OTHER_REPLICA =
       NEW_MASTER + "\r\nslave0:ip=other-2,port=6379,state=online";
 
@@ -145,6 +148,44 @@ final class AddressReuseTest {
   }
 
   @Test
+  void aLoneServerWithOtherKeysAtTheMastersAddressIsDownUntilTheNameResolves() {
+    subject.answerInfo(REPLICA, REPLICA_WITH_DATA);
+    failLookup(MASTER);
+    reportUntilDown(MASTER, loneServer("other"), REPLICA, REPLICA_WITH_DATA);
+
+    subject.advance(500);
+    subject.connect(MASTER);
+    subject.answerInfo(MASTER, loneServer("other"));
+    assertThat(subject.announced()).noneMatch(line -> line.matches("(\\+reboot|-sdown) .*"));
+
+    resolve(MASTER, "10.0.0.1");
+    subject.advance(500);
+    subject.connect(MASTER);
+    subject.answerInfo(MASTER, loneServer("other"));
+    assertThat(subject.announced()).anyMatch(line -> line.startsWith("+reboot"));
+  }
+
+  @Test
+  void aLoneServerWithOtherKeysAtAReplicasAddressGetsNoCommand() {
+    failLookup(REPLICA);
+    String master = "run_id:a\r\nrole:master" + data("group");
+    reportUntilDown(REPLICA, loneServer("other"), MASTER, master);
+
+    assertThat(subject.announced()).noneMatch(line -> line.startsWith("+convert-to-slave"));
+  }
+
+  /** It has loaded a snapshot, or no replica has data that could replace its own. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aLoneMasterWithKeysIsTheGroupsUnlessAMemberKnowsBetter(boolean sharesHistory) {
+    failLookup(MASTER);
+    String replica = sharesHistory ? REPLICA_WITH_DATA : FOLLOWS_BY_NAME;
+    keepReporting(loneServer("group"), replica);
+
+    assertThat(subject.master().node().isDown()).isFalse();
+  }
+
+  @Test
   void aServerWithUnknownReplicasOnlyIsDownAndAdoptsNothing() {
     failLookup(MASTER);
 
@@ -204,6 +245,32 @@ final class AddressReuseTest {
         .contains(new EngineReply.DownState(false, "*", 0));
   }
 
+  private static String data(String history) {
+    return "\r\nmaster_replid:%s\r\nmaster_repl_offset:100\r\nrdb_last_load_keys_loaded:5\r\n# Keyspace\r\ndb0:keys=5,expires=0"
+        .formatted(history);
+  }
+
+  private static String loneServer(String history) {
+    return NEW_MASTER + data(history);
+  }
+
+  private void reportUntilDown(Endpoint lone, String info, Endpoint member, String memberInfo) {
+    for (int look = 0; look < 40 && subject.master().nodes().noneMatch(NodeView::isDown); look++) {
+      subject.advance(300);
+      report(member, memberInfo);
+      report(lone, info);
+    }
+    assertThat(subject.master().nodes().filter(NodeView::isDown))
+        .map(NodeView::address)
+        .containsExactly(lone);
+  }
+
+  private void report(Endpoint node, String info) {
+    Effect.Open channel = subject.channel(node);
+    subject.feed(new Event.PingAnswered(channel.link(), channel.attempt(), Event.PingReply.PONG));
+    subject.answerInfo(node, info);
+  }
+
   private void resolve(Endpoint name, String address) {
     subject.feed(new Event.LookedUp(name.host(), Optional.of(address)));
   }
@@ -227,12 +294,8 @@ final class AddressReuseTest {
 
   private void keepReporting(String master, String replica) {
     for (int look = 0; look < 40; look++) {
-      for (Endpoint node : List.of(MASTER, REPLICA)) {
-        Effect.Open channel = subject.channel(node);
-        subject.feed(
-            new Event.PingAnswered(channel.link(), channel.attempt(), Event.PingReply.PONG));
-        subject.answerInfo(node, node.equals(MASTER) ? master : replica);
-      }
+      report(MASTER, master);
+      report(REPLICA, replica);
       subject.advance(300);
     }
   }
