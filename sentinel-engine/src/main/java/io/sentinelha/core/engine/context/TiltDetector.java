@@ -8,7 +8,8 @@ import java.util.function.Consumer;
 /**
  * Detects a stalled process and tracks tilt mode, as in Redis Sentinel. The engine runs at least
  * ten times a second; after a gap of seconds its timeouts are unreliable, so for a while it
- * observes and votes, and starts only an operator's failover.
+ * observes and votes, starts only an operator's failover, and completes the last failover's
+ * demotions.
  */
 public final class TiltDetector {
 

@@ -36,10 +36,13 @@ public record RoleReconciler(EngineContext ctx, MonitoredMaster master) {
         && (master.isIdle() || master.failover() instanceof Failover.Electing)) {
       resume(current);
     }
-    for (DataNode node : master.replicas()) {
-      if (node.hasInfoSince(master.batchMillis())) {
-        reconcile(node);
-      }
+    master.replicas().forEach(this::reconcileIfReported);
+  }
+
+  /** Corrects the role of a node other than the master, if its INFO has just arrived. */
+  public void reconcileIfReported(DataNode node) {
+    if (node.hasInfoSince(master.batchMillis())) {
+      reconcile(node);
     }
   }
 

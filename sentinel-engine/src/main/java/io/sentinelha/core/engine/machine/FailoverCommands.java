@@ -51,6 +51,17 @@ record FailoverCommands(EngineContext ctx, MonitoredMaster master) {
         && ctx.isDue(freshAt());
   }
 
+  /**
+   * Whether the nodes that have yet to replicate from a new master are reconfigured in tilt mode. A
+   * failover includes these demotions: without them, a former master would go on taking writes.
+   */
+  boolean completesFailoverInTilt() {
+    return !master.isHeldBack()
+        && !master.protocol().needsTerm()
+        && master.replicas().stream().anyMatch(DataNode::awaitsRepointing)
+        && ctx.isDue(freshAt());
+  }
+
   /** By then, the replies and hellos from during the last stall have been read. */
   private long freshAt() {
     return ctx.tilt.since() + Timings.WATCH_POLL;

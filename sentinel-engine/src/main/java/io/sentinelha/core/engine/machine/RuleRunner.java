@@ -15,9 +15,11 @@ import io.sentinelha.core.engine.failover.ProxyCoordinator;
 import io.sentinelha.core.engine.failover.RemovalHandler;
 import io.sentinelha.core.engine.failover.RemovalTracker;
 import io.sentinelha.core.engine.failover.ReplicatedWrites;
+import io.sentinelha.core.engine.failover.RoleReconciler;
 import io.sentinelha.core.engine.failover.Switchover;
 import io.sentinelha.core.engine.failover.SwitchoverRecovery;
 import io.sentinelha.core.engine.failover.WritePause;
+import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MasterRegistry;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.PeerSupervisor;
@@ -75,6 +77,13 @@ record RuleRunner(EngineContext ctx, MasterRegistry registry) {
       master.protocol().reconcileRoles();
       new GuardEnforcer(ctx, master).run();
       new DownQueries(ctx, master).run();
+    } else if (new FailoverCommands(ctx, master).completesFailoverInTilt()) {
+      master.replicas().stream()
+          .filter(DataNode::awaitsRepointing)
+          .forEach(node -> {
+            new DownDetection(ctx, master).check(node);
+            new RoleReconciler(ctx, master).reconcileIfReported(node);
+          });
     }
     new ProxyCoordinator(ctx, master).afterFailover();
     master.protocolListeners().forEach(ProtocolListener::afterRules);

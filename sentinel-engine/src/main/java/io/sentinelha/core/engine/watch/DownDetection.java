@@ -42,7 +42,8 @@ public record DownDetection(EngineContext ctx, MonitoredMaster master) {
     }
   }
 
-  private void check(DataNode node) {
+  /** Marks one node as down, or as up again. */
+  public void check(DataNode node) {
     Optional<Cause> cause = whyDown(node);
     boolean down = cause.isPresent();
     if (down && !node.isDown()) {
