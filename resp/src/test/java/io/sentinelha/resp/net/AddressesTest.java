@@ -36,7 +36,7 @@ final class AddressesTest {
 
   @Test
   void loopbackAddressesComeLast() throws IOException {
-    InetAddress ownSix = InetAddress.getByName("::1");
+    InetAddress ownSix = InetAddress.ofLiteral("::1");
     InetAddress six = InetAddress.getByName("2001:db8::1");
     InetAddress four = InetAddress.getByName("192.0.2.1");
     List<InetAddress> all = List.of(ownSix, Addresses.LOOPBACK, six, four);
