@@ -24,6 +24,9 @@ public final class Dataset {
   /** A published message, which is replicated but changes no key. */
   static final int MESSAGE = -4;
 
+  /** The entry with which a master evicts a key. The writes before it still count as contained. */
+  static final int EVICTION = -5;
+
   private String stream;
   private String previous = NO_STREAM;
   private long forkedAt = -1;
@@ -33,6 +36,7 @@ public final class Dataset {
   private long expiringKeys;
   private long expiries;
   private long keyless;
+  private long changes;
 
   private Dataset(String stream, long origin, int[] entries, int size) {
     this.stream = stream;
@@ -63,6 +67,7 @@ public final class Dataset {
     copy.expiringKeys = expiringKeys;
     copy.expiries = expiries;
     copy.keyless = keyless;
+    copy.changes = changes;
     return copy;
   }
 
@@ -75,7 +80,7 @@ public final class Dataset {
     return size;
   }
 
-  long keys() {
+  public long keys() {
     return size - 2 * expiries - keyless;
   }
 
@@ -90,7 +95,7 @@ public final class Dataset {
 
   /** The number of client writes and expiries. */
   long changes() {
-    return Arrays.stream(entries, 0, size).filter(entry -> entry != 0 && entry != MESSAGE).count();
+    return changes;
   }
 
   boolean isEmpty() {
@@ -122,6 +127,8 @@ public final class Dataset {
     expiringKeys += entry == EXPIRING_KEY ? 1 : 0;
     expiries += entry == EXPIRY ? 1 : 0;
     keyless += entry == MESSAGE ? 1 : 0;
+    keyless += entry == EVICTION ? 2 : 0;
+    changes += entry != 0 && entry != MESSAGE ? 1 : 0;
     keyless += entry == FLUSH ? keys() : 0;
   }
 
@@ -153,6 +160,11 @@ public final class Dataset {
         && offset() - other.offset() <= backlog;
   }
 
+  /** Whether the replication IDs and offsets show that this data set has all of the other. */
+  public boolean covers(Dataset other) {
+    return continues(other, Long.MAX_VALUE);
+  }
+
   /** Adopts the source's replication ID after a partial resynchronization. */
   void adoptStreamOf(Dataset source) {
     if (!stream.equals(source.stream)) {
@@ -178,9 +190,21 @@ public final class Dataset {
 
   /** Sets the bit of every write that it contains. */
   public void mark(BitSet writes) {
-    for (int i = 0; i < size; i++) {
+    writes.or(writesUpTo(offset()));
+  }
+
+  /** The writes that it contained when it had this offset. */
+  public BitSet writesUpTo(long offset) {
+    BitSet writes = new BitSet();
+    for (int i = 0; i < offset - origin; i++) {
       writes.set(Math.max(0, entries[i]));
     }
     writes.clear(0);
+    return writes;
+  }
+
+  /** The writes that it contains. */
+  public BitSet writeIds() {
+    return writesUpTo(offset());
   }
 }

@@ -10,7 +10,6 @@ import io.sentinelha.core.engine.HandoverRequest;
 import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.KeyStats;
 import io.sentinelha.core.engine.LinkRequest;
-import io.sentinelha.core.engine.MemoryUse;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.model.NodeSnapshot;
@@ -96,7 +95,12 @@ public final class SimulatedDataServer extends SimulatedHost {
   public boolean isAppendOnly;
 
   /** Until its next start. */
-  boolean hasSkippedCommands;
+  public boolean hasSkippedCommands;
+
+  public final SimulatedMemory memory = new SimulatedMemory();
+
+  /** How long a replica waits for a full sync to begin: {@code repl-diskless-sync-delay}. */
+  public long syncDelayMillis;
 
   /** Present if its clients write through a proxy, and not with their own WAIT. */
   Optional<SimulatedBarrier> barrier = Optional.empty();
@@ -113,15 +117,16 @@ public final class SimulatedDataServer extends SimulatedHost {
   boolean startsWithoutRole;
 
   /** How late it receives its master's stream, also the backlog after a partial sync. */
-  long streamDelayMillis;
+  public long streamDelayMillis;
 
   /** Whether this process has loaded keys, from a file or in a full sync. */
   private boolean hasLoaded;
 
-  /** The keys that this process has expired as a master. */
+  /** The keys that this process has expired or evicted as a master. */
   private long expired;
 
   private boolean isUnrelated;
+  private boolean isStandalone;
   private boolean hasJustTakenAddress;
 
   public int promotions;
@@ -177,6 +182,10 @@ public final class SimulatedDataServer extends SimulatedHost {
     guard = value;
   }
 
+  public int priority() {
+    return priority;
+  }
+
   public void setPriority(int value) {
     priority = value;
   }
@@ -195,6 +204,12 @@ public final class SimulatedDataServer extends SimulatedHost {
 
   /** Starts another application's master, which has a replica, at this dead server's address. */
   public void giveAddressAway() {
+    giveAddressAway(false);
+  }
+
+  /** The same with the choice of a standalone server, which has no replica. */
+  public void giveAddressAway(boolean standalone) {
+    isStandalone = standalone;
     forgetMaster();
     isAppendOnly = false;
     restart(StartupData.FOREIGN);
@@ -211,6 +226,27 @@ public final class SimulatedDataServer extends SimulatedHost {
   /** Whether it is the server of another application. */
   public boolean isUnrelated() {
     return isUnrelated;
+  }
+
+  /** Sets keys that no checker tracks. */
+  public void addKeys(int count) {
+    for (int i = 0; i < count; i++) {
+      append(0);
+    }
+  }
+
+  /** A master evicts down to its limit. A replica ignores the limit. */
+  private void evict() {
+    while (isMaster() && !areWritesPaused() && memory.mustEvict(data.keys())) {
+      world.observers().forEach(observer -> observer.evicts(this));
+      append(Dataset.EVICTION);
+      expired++;
+    }
+  }
+
+  /** Whether it refuses writes because it is full and may not evict. */
+  public boolean isOutOfMemory() {
+    return memory.isExhausted(data.keys());
   }
 
   /** Sets keys with a time to live. */
@@ -426,6 +462,7 @@ public final class SimulatedDataServer extends SimulatedHost {
     if (crons % SNAPSHOT_CRONS == 0 && !isFlushed) {
       file = data.copy();
     }
+    evict();
     replication.cron(crons);
   }
 
@@ -446,7 +483,8 @@ public final class SimulatedDataServer extends SimulatedHost {
     if (isFailingOver || areWritesPaused()) {
       return WriteResult.WAITS;
     }
-    if (cannotSave || (guard.isOn() && goodReplicas() < guard.minReplicas())) {
+    evict();
+    if (cannotSave || isOutOfMemory() || (guard.isOn() && goodReplicas() < guard.minReplicas())) {
       return WriteResult.NOREPLICAS;
     }
     for (SimulationObserver observer : world.observers()) {
@@ -626,7 +664,8 @@ public final class SimulatedDataServer extends SimulatedHost {
             : fence.rejection(change);
     boolean isByHand = change.withoutTransaction() && change.epoch().isEmpty();
     if (refusal.isEmpty() && (isByHand || isMaster() || !change.master().equals(follows))) {
-      replicaOf(change.master()); // A supervisor naming the current master does not lift a fence.
+      // A supervisor naming the current master does not lift a fence.
+      replicaOf(change.master(), false);
     }
     from.toClient(new Event.RoleChangeAnswered(from.link(), from.attempt(), refusal));
     for (SimulatedConnection other : new ArrayList<>(inboundConnections)) {
@@ -663,8 +702,12 @@ public final class SimulatedDataServer extends SimulatedHost {
     return isPromotedByHand;
   }
 
-  /** REPLICAOF. */
+  /** REPLICAOF by an operator. */
   public void replicaOf(Optional<Endpoint> master) {
+    replicaOf(master, true);
+  }
+
+  private void replicaOf(Optional<Endpoint> master, boolean isByOperator) {
     boolean promoted = master.isEmpty();
     if (promoted) {
       promotedAt = world.scheduler.now(); // This also counts for a server that is already a master.
@@ -695,6 +738,7 @@ public final class SimulatedDataServer extends SimulatedHost {
       }
     } else {
       world.journal.note(this, "follows another");
+      world.observers().forEach(observer -> observer.repointed(this, isByOperator));
       replication.beginFollowing();
       replication.connect();
     }
@@ -726,7 +770,7 @@ public final class SimulatedDataServer extends SimulatedHost {
   /** Its INFO reply. */
   NodeInfo info() {
     List<Endpoint> replicas = replication.attached();
-    if (isUnrelated && promotedAt < startedAt) {
+    if (isUnrelated && !isStandalone && promotedAt < startedAt) {
       replicas.add(UNRELATED_REPLICA);
     }
     boolean replica = follows.isPresent();
@@ -772,7 +816,7 @@ public final class SimulatedDataServer extends SimulatedHost {
                 : AofState.NONE,
             hasSkippedCommands ? 1 : 0,
             OptionalLong.empty(),
-            MemoryUse.UNKNOWN),
+            memory.use(data.keys())),
         replication.synchronizing(),
         Map.of(),
         replication.silent());

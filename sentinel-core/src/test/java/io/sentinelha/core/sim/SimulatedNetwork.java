@@ -46,6 +46,11 @@ public final class SimulatedNetwork {
     stalls = stalling;
   }
 
+  /** Whether messages stall or connections break at random. */
+  public boolean isDisturbed() {
+    return breaks + stalls > 0;
+  }
+
   /** Sets how many of 100,000 hello messages are delivered again, up to 8 s later. */
   public void duplicate(int hellos) {
     duplicates = hellos;

@@ -129,6 +129,10 @@ final class SimulatedReplication {
     return state == State.LOADING;
   }
 
+  private boolean awaitsSnapshotOf(SimulatedDataServer source) {
+    return state == State.CONNECTING && source.syncDelayMillis > 0;
+  }
+
   /** As in INFO: -1 when there was no link since the start. */
   long linkDownSeconds() {
     if (state == State.UP) {
@@ -432,13 +436,26 @@ final class SimulatedReplication {
       world()
           .scheduler
           .in(world().network.latency(), () -> its.continued(me, number, stream, upTo));
+    } else if (me.syncDelayMillis == 0) {
+      sendSnapshot(replica, number);
     } else {
-      Dataset copy = me.data().copy();
-      world().scheduler.in(1, () -> its.loading(number));
-      world()
-          .scheduler
-          .in(replica.fetchMillis + world().syncMillis(), () -> its.loaded(me, number, copy));
+      Runnable begin =
+          () -> {
+            if (follower.equals(followers.get(replica))) {
+              sendSnapshot(replica, number);
+            }
+          };
+      world().scheduler.in(me.syncDelayMillis, () -> me.receive(begin));
     }
+  }
+
+  private void sendSnapshot(SimulatedDataServer replica, int number) {
+    SimulatedReplication its = replica.replication();
+    Dataset copy = me.data().copy();
+    world().scheduler.in(1, () -> its.loading(number));
+    world()
+        .scheduler
+        .in(replica.fetchMillis + world().syncMillis(), () -> its.loaded(me, number, copy));
   }
 
   private void loading(int number) {
@@ -603,10 +620,10 @@ final class SimulatedReplication {
         .toList();
   }
 
-  /** The attached replicas whose full sync is under way. */
+  /** The attached replicas whose full sync is due or under way. */
   List<Endpoint> synchronizing() {
     return followers.keySet().stream()
-        .filter(r -> r.replication().isLoading())
+        .filter(r -> r.replication().isLoading() || r.replication().awaitsSnapshotOf(me))
         .map(r -> r.address)
         .toList();
   }

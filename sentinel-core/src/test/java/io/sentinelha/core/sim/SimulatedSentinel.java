@@ -124,6 +124,11 @@ public abstract class SimulatedSentinel extends SimulatedHost {
     diskSpread = spread;
   }
 
+  /** Whether it runs, its clock advances, and its disk saves at the usual speed. */
+  public final boolean isSound() {
+    return isRunning() && !diskFails && diskSpread == 0 && localNow() >= clockBeforeJumps;
+  }
+
   /** Adds a fixed delay to every save. */
   final void delayDisk(long millis) {
     diskDelay = millis;

@@ -57,6 +57,12 @@ public interface SimulationObserver {
   /** A replica has become a master, through a supervisor or by hand. */
   default void promoted(SimulatedDataServer node) {}
 
+  /** A server has been told to replicate from another server than before. */
+  default void repointed(SimulatedDataServer node, boolean isByOperator) {}
+
+  /** A master is about to evict a key. */
+  default void evicts(SimulatedDataServer node) {}
+
   /** A standby's link has chosen this server of the source. */
   default void linked(SimulatedDataServer server) {}
 

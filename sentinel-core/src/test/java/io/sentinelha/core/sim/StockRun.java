@@ -106,6 +106,7 @@ public final class StockRun implements SimulationObserver {
         world.servers().stream().mapToInt(server -> server.promotions).sum(),
         0,
         List.of(),
+        Optional.empty(),
         violation.map(InvariantViolation::rule),
         violation.map(e -> String.valueOf(e.getMessage())).orElse(""),
         world.journal.lines());

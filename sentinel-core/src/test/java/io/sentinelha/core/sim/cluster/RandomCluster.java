@@ -57,6 +57,7 @@ public final class RandomCluster {
         cluster.world.elections,
         CALM_MILLIS,
         List.of(),
+        Optional.empty(),
         rule,
         message,
         cluster.world.lines);

@@ -19,6 +19,7 @@ import java.util.Optional;
  * @param millis its duration in virtual time
  * @param lost the number of lost acknowledged writes, by {@link WriteLedger.Cause}
  * @param settledAfter milliseconds from the end of the faults until convergence; -1 for never
+ * @param availability empty if this kind of run does not measure it
  * @param rule the violated invariant, if any
  * @param lines the transcript, if one was asked for
  */
@@ -32,6 +33,7 @@ public record RunOutcome(
     int promotions,
     long settledAfter,
     List<FaultKind> faults,
+    Optional<Availability> availability,
     Optional<String> rule,
     String message,
     List<String> lines) {
@@ -43,22 +45,28 @@ public record RunOutcome(
       List<WriteLedger.Lost> losses,
       ElectionSafetyChecker leadership,
       long settledAfter,
+      Availability availability,
       Optional<InvariantViolation> violation) {
-    Map<WriteLedger.Cause, Integer> lost = new EnumMap<>(WriteLedger.Cause.class);
-    losses.forEach(loss -> lost.merge(loss.cause(), 1, Integer::sum));
     return new RunOutcome(
         world.seed,
         world.journal.hash(),
         world.scheduler.now(),
         world.writes(),
         ledger.acknowledged(),
-        lost,
+        byCause(losses),
         leadership.promotions(),
         settledAfter,
         plan.faults().stream().map(FaultPlan.Fault::kind).toList(),
+        Optional.of(availability),
         violation.map(InvariantViolation::rule),
         violation.map(e -> String.valueOf(e.getMessage())).orElse(""),
         world.journal.lines());
+  }
+
+  static Map<WriteLedger.Cause, Integer> byCause(List<WriteLedger.Lost> losses) {
+    Map<WriteLedger.Cause, Integer> lost = new EnumMap<>(WriteLedger.Cause.class);
+    losses.forEach(loss -> lost.merge(loss.cause(), 1, Integer::sum));
+    return lost;
   }
 
   public boolean hasPassed() {

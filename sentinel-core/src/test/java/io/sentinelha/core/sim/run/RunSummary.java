@@ -21,6 +21,8 @@ final class RunSummary {
   private final Map<String, Long> rules = new TreeMap<>();
   private final List<Broken> broken = new ArrayList<>();
   private final Map<WriteLedger.Cause, Long> lost = new EnumMap<>(WriteLedger.Cause.class);
+  private final AvailabilitySummary availability = new AvailabilitySummary();
+  private final AvailabilitySummary afterSingleFault = new AvailabilitySummary();
   private long worlds;
   private long violations;
   private long tolerated;
@@ -45,6 +47,11 @@ final class RunSummary {
     }
     outcome.lost().forEach((cause, n) -> lost.merge(cause, (long) n, Long::sum));
     outcome.faults().forEach(kind -> faults.merge(kind, 1L, Long::sum));
+    outcome.availability().ifPresent(run -> availability.add(outcome.seed(), run));
+    outcome
+        .availability()
+        .filter(Availability::isSingleFault)
+        .ifPresent(run -> afterSingleFault.add(outcome.seed(), run));
     outcome.rule().ifPresent(rule -> addBroken(rule, outcome.seed(), outcome.message()));
   }
 
@@ -97,6 +104,8 @@ final class RunSummary {
       causes.put(cause.name().toLowerCase(java.util.Locale.ROOT), lost.getOrDefault(cause, 0L));
     }
     all.put("writes_lost", causes);
+    availability.addTo(all, "availability");
+    afterSingleFault.addTo(all, "availability_after_a_single_fault");
     Map<String, Long> mix = new LinkedHashMap<>();
     faults.forEach((kind, n) -> mix.put(kind.name().toLowerCase(java.util.Locale.ROOT), n));
     all.put("faults", mix);

@@ -11,6 +11,7 @@ import io.sentinelha.core.sim.check.LossWindowChecker;
 import io.sentinelha.core.sim.check.QuorumAgreementChecker;
 import io.sentinelha.core.sim.check.ReplicaPreferenceChecker;
 import io.sentinelha.core.sim.check.ReplicationHistoryChecker;
+import io.sentinelha.core.sim.check.WriteGaps;
 import io.sentinelha.core.sim.check.WriteInvariant;
 import io.sentinelha.core.sim.check.WriteLedger;
 import io.sentinelha.core.sim.check.WritePauseChecker;
@@ -35,6 +36,7 @@ public final class SeedRun {
   private final SimulationRun world;
   private final ElectionSafetyChecker leadership;
   private final WriteLedger ledger;
+  private final WriteGaps gaps;
   private final ConvergenceChecker settlement;
   private final LeftAloneNodes leftAlone;
 
@@ -49,6 +51,7 @@ public final class SeedRun {
     this.ledger = new WriteLedger(world);
     LossWindowChecker lossWindow = new LossWindowChecker(world);
     this.leftAlone = new LeftAloneNodes(world, lossWindow);
+    this.gaps = new WriteGaps(world);
     this.settlement = new ConvergenceChecker(world);
     world.observe(promises);
     world.observe(leadership);
@@ -60,6 +63,7 @@ public final class SeedRun {
     world.observe(new FailoverDelayChecker(world));
     world.observe(leftAlone);
     world.observe(ledger);
+    world.observe(gaps);
   }
 
   public static RunOutcome of(long seed) {
@@ -92,7 +96,15 @@ public final class SeedRun {
     } catch (RuntimeException | AssertionError e) {
       violation = Optional.of(new InvariantViolation(world, "nothing throws", describe(e)));
     }
-    return RunOutcome.of(world, plan, ledger, lost, leadership, settledAfter, violation);
+    return RunOutcome.of(
+        world,
+        plan,
+        ledger,
+        lost,
+        leadership,
+        settledAfter,
+        new Availability(gaps.totalMillis(), List.of(), false),
+        violation);
   }
 
   private static String describe(Throwable e) {

@@ -46,7 +46,8 @@ final class SimulationCommandLineTest {
     }
     Optional<String> rule = Optional.of(LossWindowChecker.RULE).filter(any -> seed >= 100);
     String message = seed == 100 ? LossWindowChecker.AFTER_EMPTY_PROMOTION : "";
-    return new RunOutcome(seed, 0, 1, 0, 0, Map.of(), 0, 0, List.of(), rule, message, List.of());
+    return new RunOutcome(
+        seed, 0, 1, 0, 0, Map.of(), 0, 0, List.of(), Optional.empty(), rule, message, List.of());
   }
 
   @Test
