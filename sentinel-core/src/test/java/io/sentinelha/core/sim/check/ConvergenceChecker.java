@@ -34,7 +34,11 @@ public final class ConvergenceChecker {
   }
 
   private Optional<String> divergence(String group) {
-    Endpoint address = world.members().get(0).addressOf(group).orElseThrow();
+    Optional<Endpoint> named = world.members().getFirst().addressOf(group);
+    if (named.isEmpty()) {
+      return Optional.of(world.members().getFirst() + " reports no master");
+    }
+    Endpoint address = named.get();
     for (SimulatedSentinel member : world.members()) {
       if (!member.addressOf(group).equals(Optional.of(address))) {
         return Optional.of(

@@ -120,18 +120,42 @@ public record CopyPlan(
         pick(random, 0, 6_000, 6_000, 6_000),
         pick(random, 2_000, 2_000, 2_000, 10_000),
         pick(random, 0, 5_000, 5_000),
-        some(random, pick(random, 0, 0, 1, 1, 1, 2, 2, 3), Condition.values()),
-        500 + random.nextLong(pick(random, 5_000, 25_000, 25_000)),
-        some(random, pick(random, 1, 1, 1, 2), Incident.values()));
+        conditions(random),
+        pick(random, 500, 5_000, 13_000, 13_000) + random.nextLong(7_000),
+        incidents(random));
+  }
+
+  /** A loss needs a replica that is behind, so half of all runs begin with one. */
+  private static List<Condition> conditions(SplittableRandom random) {
+    List<Condition> conditions = new ArrayList<>();
+    if (random.nextBoolean()) {
+      conditions.add(
+          pick(
+              random,
+              Condition.REPLICA_CUT_OFF,
+              Condition.REPLICA_LAGS,
+              Condition.REPLICA_DOWN,
+              Condition.MACHINE_DOWN));
+    }
+    for (int others = pick(random, 0, 0, 0, 1, 1, 2); others > 0; others--) {
+      conditions.add(pick(random, Condition.values()));
+    }
+    return conditions;
+  }
+
+  private static List<Incident> incidents(SplittableRandom random) {
+    Incident first =
+        random.nextInt(5) < 2
+            ? pick(random, Incident.MASTER_MACHINE_FAILS, Incident.POWER_CUT)
+            : pick(random, Incident.values());
+    return random.nextInt(4) == 0
+        ? List.of(first, pick(random, Incident.values()))
+        : List.of(first);
   }
 
   @SafeVarargs
   private static <T> T pick(SplittableRandom random, T... among) {
     return among[random.nextInt(among.length)];
-  }
-
-  private static <T> List<T> some(SplittableRandom random, int count, T[] among) {
-    return random.ints(count, 0, among.length).mapToObj(i -> among[i]).toList();
   }
 
   /** Whether one fault hits a healthy group. A power cut is a fault of every machine. */
