@@ -194,10 +194,11 @@ public final class WhatIfCommand extends ClientCommand {
       out.println("  this supervisor is in tilt and would do nothing for another " + tilt + " ms");
     }
     if (!f.getOrDefault("obstacle", "").equals("")) {
+      String millis = text(f, "obstacle-milliseconds");
       ResultPrinter.line(
           out,
-          "  held back for at most %s ms: %s",
-          text(f, "obstacle-milliseconds"),
+          "  held back %s: %s",
+          millis.equals("-1") ? "while the master takes writes" : "for at most " + millis + " ms",
           text(f, "obstacle"));
       String command = text(f, "obstacle-command");
       boolean isForced = List.of(command.split(" ", -1)).indexOf("failover") == 1;

@@ -2,6 +2,7 @@ package io.sentinelha.core.forecast;
 
 import io.sentinelha.core.engine.Account.Verdict.Judgement;
 import io.sentinelha.core.engine.Restraint;
+import io.sentinelha.core.engine.RestraintFactory;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import java.util.LinkedHashMap;
 import java.util.Locale;
@@ -30,9 +31,13 @@ public final class ForecastFields {
     long refused = master.settings().refusedDownAfterMillis();
     put(all, "connection-refused-down-after-milliseconds", refused);
     put(all, "tilt-milliseconds", f.tiltMillis());
-    put(all, "master-awaited-milliseconds", f.awaitedMillis());
+    long awaited = f.awaitedMillis();
+    put(all, "master-awaited-milliseconds", awaited == RestraintFactory.NO_DEADLINE ? -1 : awaited);
     put(all, "obstacle", f.obstacle().map(Restraint::reason).orElse(""));
-    put(all, "obstacle-milliseconds", f.obstacle().map(Restraint::until).orElse(0L));
+    put(
+        all,
+        "obstacle-milliseconds",
+        f.obstacle().map(o -> RestraintFactory.millisLeft(o, 0)).orElse(0L));
     put(
         all,
         "obstacle-command",

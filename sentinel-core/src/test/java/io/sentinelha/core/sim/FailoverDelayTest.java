@@ -188,13 +188,15 @@ final class FailoverDelayTest extends StockScenario {
   }
 
   @Test
-  void aSecondReasonToWaitDoesNotExtendTheDeadline() {
+  void theTimeInWhichTheMasterTakesWritesIsNotUsedUp() {
     SimulatedDataServer master = start(1, SETTINGS);
     world.members().forEach(member -> world.network.cut(member, master));
-    world.run(DELAY_MILLIS / 2);
+    world.run(2 * DELAY_MILLIS);
     master.kill();
     world.data(2).kill();
     world.data(2).restart();
+    world.run(DELAY_MILLIS / 2);
+    assertThat(world.data(2).isMaster()).isFalse();
 
     awaitMaster(world.data(2), DELAY_MILLIS / 2 + FAILOVER_MILLIS);
   }

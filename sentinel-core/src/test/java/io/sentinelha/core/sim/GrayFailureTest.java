@@ -10,7 +10,10 @@ import io.sentinelha.core.engine.Guard;
 import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.Restraint;
+import io.sentinelha.core.engine.RestraintFactory;
 import io.sentinelha.core.engine.WriteSafety;
+import io.sentinelha.core.forecast.Forecast;
+import io.sentinelha.core.forecast.WhatIf;
 import io.sentinelha.core.status.HealthReport;
 import io.sentinelha.core.status.report.StatusJson;
 import java.util.ArrayList;
@@ -83,22 +86,35 @@ final class GrayFailureTest {
   // The supervisors lose the master.
 
   @Test
-  void theFailoverIsPostponedUntilFailoverTimeoutWhileReplicasReceiveWrites() {
+  void theFailoverIsPostponedForAsLongAsReplicasReceiveWrites() {
     SimulationRun world = group(2, PLAIN);
     cutSupervisors(world);
-    world.run(TIMEOUT_MILLIS);
+    world.run(5 * TIMEOUT_MILLIS);
 
     assertThat(events(world)).doesNotContain("+try-failover");
     SimulatedSupervisor supervisor = world.supervisor(1);
     assertThat(supervisor.notices)
         .filteredOn(notice -> notice.event().equals("+failover-held-back"))
         .singleElement()
-        .matches(notice -> notice.details().contains(Restraint.REPLICAS_RECEIVE_WRITES));
+        .matches(notice -> notice.details().contains(Restraint.REPLICAS_RECEIVE_WRITES))
+        .matches(notice -> notice.details().contains(" for -1 ms "));
     assertThat(supervisor.master(MASTER).outage())
         .extracting(Account.Moment::details)
         .contains(Restraint.REPLICAS_RECEIVE_WRITES);
     String status = StatusJson.of(HealthReport.of(supervisor.view(), supervisor.localNow()), "", 0);
-    assertThat(status).contains("postponed for at most another 1 s", "sentinel failover p");
+    assertThat(status).contains("postponed while the master takes writes", "sentinel failover p");
+    Forecast forecast = WhatIf.of(supervisor.view(), MASTER, supervisor.localNow()).orElseThrow();
+    assertThat(forecast.obstacle()).map(RestraintFactory::expires).contains(false);
+
+    world.data(1).kill();
+    awaitPromotion(world, USUAL_FAILOVER_MILLIS);
+  }
+
+  @Test
+  void aMaxFailoverDelayOfZeroTurnsThePostponementOff() {
+    SimulationRun world = group(2, PLAIN.withMaxFailoverDelayMillis(0));
+    cutSupervisors(world);
+
     awaitPromotion(world, USUAL_FAILOVER_MILLIS);
   }
 

@@ -8,6 +8,7 @@ public enum EventName {
   ABORT_NOT_ELECTED("-failover-abort-not-elected"),
   ABORT_NO_GOOD_SLAVE("-failover-abort-no-good-slave"),
   ABORT_PENDING_FAILOVER("+abort-pending-failover"),
+  ABORT_SLAVE_BEHIND("-failover-abort-slave-behind"),
   ABORT_SLAVE_TIMEOUT("-failover-abort-slave-timeout"),
   ABORT_UNSAFE("-failover-abort-unsafe"),
   AFFIRM_MASTER("+affirm-master"),

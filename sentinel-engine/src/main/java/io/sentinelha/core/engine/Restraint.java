@@ -50,7 +50,7 @@ public final class Restraint {
         reason);
   }
 
-  /** When it ends at the latest, on the engine's clock. */
+  /** When it ends at the latest, on the engine's clock; Long.MAX_VALUE if it has no deadline. */
   public long until() {
     return until;
   }
@@ -65,7 +65,7 @@ public final class Restraint {
     return kind == RestraintKind.PAUSE;
   }
 
-  /** Whether max-failover-delay limits it; otherwise it is the operator's own choice. */
+  /** Whether it is a wait that protects data; otherwise it is the operator's own choice. */
   public boolean isProtective() {
     return kind.isProtective();
   }
@@ -77,7 +77,7 @@ public final class Restraint {
 
   /** The same restraint on a clock that starts at this moment. */
   public Restraint countedFrom(long moment) {
-    return new Restraint(kind, until - moment, reason);
+    return RestraintFactory.expires(this) ? new Restraint(kind, until - moment, reason) : this;
   }
 
   @Override

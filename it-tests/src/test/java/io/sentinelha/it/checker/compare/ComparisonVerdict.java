@@ -23,7 +23,7 @@ import java.util.Set;
  */
 final class ComparisonVerdict {
 
-  /** The failover-timeout of both runs, and thus the deadline of all protective waits. */
+  /** The failover-timeout of both runs, and thus the deadline of the waits in an outage. */
   static final int DEADLINE_MILLIS = 8_000;
 
   /** Pings, INFO requests and reconnections each have a period of a second, in a random phase. */

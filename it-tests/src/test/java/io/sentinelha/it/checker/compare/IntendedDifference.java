@@ -7,7 +7,8 @@ package io.sentinelha.it.checker.compare;
 enum IntendedDifference {
   /**
    * While a server that may have more data is absent, or is transferring it, a failover waits up to
-   * the deadline.
+   * the deadline. A master that still takes writes is kept without one, also against a SENTINEL
+   * FAILOVER that would lose them. That is no outage, unless a stop hook then ends the master.
    */
   PROTECTIVE_WAIT,
   /** A master that restarted without its data is replaced by a replica that has it. */

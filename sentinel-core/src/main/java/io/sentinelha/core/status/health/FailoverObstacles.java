@@ -304,12 +304,7 @@ record FailoverObstacles(
 
   private Finding blocked(Restraint restraint) {
     RestraintKind kind = RestraintFactory.kindOf(restraint);
-    String text =
-        "%s another %s (%s)"
-            .formatted(
-                restraint.isProtective() ? "postponed for at most" : "blocked for",
-                RoughDuration.of(restraint.until() - facts.now()),
-                restraint.reason());
+    String text = "%s (%s)".formatted(duration(restraint), restraint.reason());
     if (kind == RestraintKind.LOGIN_REFUSED) {
       return FindingCode.PAUSED.warning(
           text,
@@ -342,6 +337,14 @@ record FailoverObstacles(
     ShellCommand command = commands.sentinel(restraint.subcommand());
     return FindingCode.PAUSED.warning(
         text, restraint.isPause() ? advice.withCommand(command) : advice.withLastResort(command));
+  }
+
+  private String duration(Restraint restraint) {
+    if (!RestraintFactory.expires(restraint)) {
+      return "postponed while the master takes writes";
+    }
+    return (restraint.isProtective() ? "postponed for at most another " : "blocked for another ")
+        + RoughDuration.of(restraint.until() - facts.now());
   }
 
   /** A replica that has loaded an append-only file reports the offset 1, whatever it holds. */

@@ -15,7 +15,17 @@ public record FailoverAbort(EngineContext ctx, MonitoredMaster master) {
 
   public void abort(EventName event, String why) {
     master.events.publish(event);
+    end(why);
+  }
 
+  /** The operator may have had the reply already, so the event carries the reason. */
+  void keepMaster(EventName event, String why) {
+    master.events.publish(event, " reason=" + TextValidator.quoted(why));
+    end(why);
+    master.electionTimer.reset(); // No backoff if the master fails now.
+  }
+
+  private void end(String why) {
     FailoverReason reason = master.abortFailover();
     master.observer.aborted(why);
     master.electionTimer.failed(ctx, master.settings().failoverTimeoutMillis());

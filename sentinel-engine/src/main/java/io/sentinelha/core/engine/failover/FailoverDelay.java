@@ -1,6 +1,7 @@
 package io.sentinelha.core.engine.failover;
 
 import io.sentinelha.core.engine.Restraint;
+import io.sentinelha.core.engine.RestraintFactory;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.WaitReason;
@@ -8,17 +9,21 @@ import java.util.Optional;
 
 /**
  * The waits that protect data, and their common deadline. A failover waits only while that can
- * help, and for max-failover-delay in all, counted from when the first wait held it back.
+ * help, and for max-failover-delay in all, counted from when the first wait held it back. That time
+ * is for a master that may have failed, so none of it is used up while the master takes writes.
  */
 public record FailoverDelay(EngineContext ctx, MonitoredMaster master) {
 
   /** The wait that holds back the failover now; empty if there is none, or its time is up. */
   public Optional<Restraint> restraint() {
-    if (!master.wasDelayed()) {
+    long limit = master.settings().maxFailoverDelayMillis();
+    if (!master.wasDelayed() || limit == 0) {
       return Optional.empty();
     }
-    long until = master.outage().delayedSince() + master.settings().maxFailoverDelayMillis();
-    return ctx.now < until ? reason().map(why -> why.until(until)) : Optional.empty();
+    long deadline = master.outage().delayedSince() + limit;
+    return reason()
+        .map(why -> why.until(why.expires() ? deadline : RestraintFactory.NO_DEADLINE))
+        .filter(wait -> ctx.now < wait.until());
   }
 
   /**
@@ -29,6 +34,8 @@ public record FailoverDelay(EngineContext ctx, MonitoredMaster master) {
     if (!master.wasDelayed()
         && reason().isPresent()
         && Assessor.assess(ctx, master).best().isPresent()) {
+      master.outage().beginDelay(ctx.now);
+    } else if (master.wasDelayed() && reason().filter(why -> !why.expires()).isPresent()) {
       master.outage().beginDelay(ctx.now);
     }
   }

@@ -58,7 +58,7 @@ public record FailoverInhibitors(EngineContext ctx, MonitoredMaster master) {
   /** The remaining time and the reason, for an event payload. */
   String details(Restraint restraint) {
     return " for "
-        + (restraint.until() - ctx.now)
+        + RestraintFactory.millisLeft(restraint, ctx.now)
         + " ms reason="
         + TextValidator.quoted(restraint.reason());
   }

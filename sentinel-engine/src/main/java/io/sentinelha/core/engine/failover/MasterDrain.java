@@ -9,11 +9,17 @@ import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover.Draining;
 import io.sentinelha.core.engine.model.FailoverReason;
 import io.sentinelha.core.engine.model.MonitoredMaster;
+import io.sentinelha.core.engine.model.NodeSnapshots;
+import io.sentinelha.core.engine.model.SelectionContext;
+import java.util.Comparator;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The leader's stage between the election and the choice, if the master may still take writes: the
- * proxies hold their clients, the master is paused, and a replica catches up.
+ * proxies hold their clients, the master is paused, and a replica catches up. A master that has
+ * confirmed the pause is not replaced by a replica that lacks its writes, except in the cases that
+ * {@link WritePause#protectsMaster} names.
  */
 public record MasterDrain(EngineContext ctx, MonitoredMaster master) {
 
@@ -39,8 +45,12 @@ public record MasterDrain(EngineContext ctx, MonitoredMaster master) {
     } else if (master.protocol().mayInterruptMaster(stage, stage.began())
         && new ProxyPreparation(ctx, master).isOver(stage)
         && new ProxyCoordinator(ctx, master).areDrained()) {
-      master.advance(stage.pausing(ctx.now));
-      new WritePause(ctx, master).send(stage.reason().mustCatchUp());
+      Draining pausing = master.advance(stage.pausing(ctx.now));
+      if (master.node().link.canSend(1) || stage.reason().mustCatchUp()) {
+        new WritePause(ctx, master).send(stage.reason().mustCatchUp());
+      } else {
+        master.advance(pausing.reconnecting()); // A closed connection is no failed master.
+      }
     }
   }
 
@@ -50,7 +60,7 @@ public record MasterDrain(EngineContext ctx, MonitoredMaster master) {
     return !master.settings().failsOverAtOnce()
         && node.link.silence(ctx.now) <= stepMillis()
         && !node.info().isReplica()
-        && node.link.canSend(1);
+        && (node.link.canSend(1) || !master.isUnusable());
   }
 
   /** Half of the pause, so that the rest suffices to renew it. A fork takes less. */
@@ -116,23 +126,60 @@ public record MasterDrain(EngineContext ctx, MonitoredMaster master) {
     boolean isPaused =
         master.node().link.isOpen()
             && ctx.now < stage.since() + new WritePause(ctx, master).millis();
-    boolean mayGoOn = isLate && !stage.reason().mustCatchUp();
-    if (isPaused && (mayGoOn || hasCaughtUp(stage))) {
+    boolean isProtected = new WritePause(ctx, master).protectsMaster(stage.reason());
+    // At the deadline, a forced failover stops waiting for the replica that it would prefer.
+    boolean mayGoOn =
+        isLate
+            && !stage.reason().mustCatchUp()
+            && (!isProtected || eligibleReplicas().anyMatch(r -> hasCaughtUp(r, stage)));
+    Optional<DataNode> target = new Assessor(ctx, master).switchoverTarget();
+    if (isPaused && (mayGoOn || target.filter(r -> hasCaughtUp(r, stage)).isPresent())) {
       master.advance(stage.toSelecting(ctx.now));
       new WritePause(ctx, master).send(false);
+    } else if (isProtected) {
+      if (isLate) {
+        new FailoverAbort(ctx, master).keepMaster(EventName.ABORT_SLAVE_BEHIND, whyKept(stage));
+      }
     } else if (isLate || !isPaused) {
       giveUp(stage, "the replica did not catch up in time");
     }
   }
 
-  private boolean hasCaughtUp(Draining stage) {
+  private boolean hasCaughtUp(DataNode replica, Draining stage) {
+    return hasMastersHistory(replica) && replica.info().offset() >= stage.finalOffset();
+  }
+
+  private boolean hasMastersHistory(DataNode replica) {
     Optional<String> stream = master.node().info().history().map(History::id);
-    return new Assessor(ctx, master)
-        .switchoverTarget()
-        .map(DataNode::info)
-        .filter(info -> info.history().map(History::id).equals(stream))
-        .filter(info -> info.offset() >= stage.finalOffset())
-        .isPresent();
+    return replica.info().history().map(History::id).equals(stream);
+  }
+
+  private Stream<DataNode> eligibleReplicas() {
+    SelectionContext selection = Assessor.assess(ctx, master).selection();
+    return master.replicas().stream()
+        .filter(r -> ReplicaSelection.isEligible(NodeSnapshots.of(master, r), selection));
+  }
+
+  private String whyKept(Draining stage) {
+    Optional<DataNode> furthest =
+        eligibleReplicas()
+            .filter(this::hasMastersHistory)
+            .max(Comparator.comparingLong(r -> r.info().offset()));
+    String gap =
+        furthest
+            .filter(r -> stage.finalOffset() != Draining.UNKNOWN && !hasCaughtUp(r, stage))
+            .map(r ->
+                " (%s lacks %s bytes)"
+                    .formatted(ctx.announced(r.address), stage.finalOffset() - r.info().offset()))
+            .orElse("");
+    return ("the master works, and no replica had all its writes after a pause of %s ms%s, so it"
+            + " stays the master. Try again when a replica has caught up. To lose those writes"
+            + " instead, run 'sentinel failover %s --keep %s'")
+        .formatted(
+            stepMillis(),
+            gap,
+            master.name,
+            furthest.map(r -> ctx.announced(r.address).toString()).orElse("NODE"));
   }
 
   private void cannotPause(Draining stage, String why) {

@@ -9,8 +9,8 @@ import io.sentinelha.core.engine.model.MonitoredMaster;
 import java.util.List;
 
 /**
- * Detects that a master which the supervisors cannot reach still takes client writes, because its
- * replicas receive them. A failover would discard what it acknowledges from then on.
+ * Detects that a master which the supervisors cannot reach or log in to still takes client writes,
+ * because its replicas receive them. A failover would discard what it acknowledges from then on.
  *
  * <p>The replicas are sampled during the second half of down-after-milliseconds. By then the last
  * writes of a dead master have arrived, and the answer is known when the master is marked as down,
@@ -51,11 +51,11 @@ public record ReplicatedWrites(EngineContext ctx, MonitoredMaster master) {
                 && other.writes().movedBy() < replica.writes().writtenBy());
   }
 
-  /** A master that answers with an error gives it to its clients too. */
+  /** A master that answers with an error gives it to its clients too, unless it is a login's. */
   private boolean applies() {
     MonitorLink link = master.node().link;
     return link.isSilent()
-        && !link.view().isRefusing(ctx.now)
+        && (!link.view().isRefusing(ctx.now) || link.isAuthRejected())
         && master.settings().postponesOnWrites()
         && !master.settings().isLossless();
   }

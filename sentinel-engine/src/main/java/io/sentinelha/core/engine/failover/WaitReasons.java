@@ -23,11 +23,12 @@ record WaitReasons(EngineContext ctx, MonitoredMaster master) {
       return Optional.empty();
     }
 
+    boolean takesWrites = new ReplicatedWrites(ctx, master).areArriving();
     if (servesOthers()) {
-      return Optional.of(new WaitReason(RestraintKind.LOGIN_REFUSED));
+      return Optional.of(new WaitReason(RestraintKind.LOGIN_REFUSED, "", !takesWrites));
     }
-    if (new ReplicatedWrites(ctx, master).areArriving()) {
-      return Optional.of(new WaitReason(RestraintKind.REPLICAS_RECEIVE_WRITES));
+    if (takesWrites) {
+      return Optional.of(new WaitReason(RestraintKind.REPLICAS_RECEIVE_WRITES, "", false));
     }
     if (master.node().info().isReplica() && master.answers()) {
       return master

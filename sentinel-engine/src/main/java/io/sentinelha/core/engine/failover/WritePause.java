@@ -7,6 +7,7 @@ import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.Failover.Reconfiguring;
+import io.sentinelha.core.engine.model.FailoverReason;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 
 /** Keeps the master of a planned failover paused until it is demoted, or the attempt ends. */
@@ -42,10 +43,23 @@ public record WritePause(EngineContext ctx, MonitoredMaster master) {
    */
   boolean hasExpired() {
     return master.failover() instanceof Failover.Abortable stage
-        && stage.reason().mustCatchUp()
+        && (stage.reason().mustCatchUp() || protectsMaster(stage.reason()))
         && master.hasDrained()
         && master.protocol().reliesOnPause()
         && ctx.now >= master.node().drainedAt + millis();
+  }
+
+  /**
+   * Whether a forced failover must keep a paused master rather than lose its writes. It need not if
+   * an operator has named the copy to keep, or if it ends an outage. Without an offset nothing
+   * shows a loss, and a view change has its own proof.
+   */
+  boolean protectsMaster(FailoverReason reason) {
+    return reason instanceof FailoverReason.Forced
+        && reason.keep().isEmpty()
+        && !master.isUnusable()
+        && master.node().info().hasOffset()
+        && master.protocol().reliesOnPause();
   }
 
   /** Resumes writes, also on a node that a peer has replaced meanwhile. */

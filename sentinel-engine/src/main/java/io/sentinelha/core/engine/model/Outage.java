@@ -45,7 +45,7 @@ public final class Outage {
     return isNews;
   }
 
-  /** When a protective wait first delayed the failover; {@link EngineTime#NEVER} if none has. */
+  /** Since when max-failover-delay runs; {@link EngineTime#NEVER} if no wait has begun. */
   public long delayedSince() {
     return delayedSince;
   }

@@ -8,8 +8,13 @@ import io.sentinelha.core.engine.RestraintKind;
  * Why a failover should wait, before its deadline is known.
  *
  * @param details continue the kind's reason; may be empty
+ * @param expires false while the master demonstrably takes writes
  */
-public record WaitReason(RestraintKind kind, String details) {
+public record WaitReason(RestraintKind kind, String details, boolean expires) {
+
+  public WaitReason(RestraintKind kind, String details) {
+    this(kind, details, true);
+  }
 
   public WaitReason(RestraintKind kind) {
     this(kind, "");

@@ -65,6 +65,28 @@ final class AuthRejectingMasterTest {
     assertThat(trio.events()).doesNotContain("+try-failover");
   }
 
+  @Test
+  void itIsReplacedAtTheDeadlineIfNoClientWrites() {
+    trio.advance(60_000, ThreeNodeFixture.LINKED, this::refuse);
+
+    assertThat(trio.events()).contains("+selected-slave");
+  }
+
+  @Test
+  void itIsKeptBeyondTheDeadlineWhileItsReplicasReceiveWrites() {
+    for (int write = 1; write <= 100; write++) {
+      trio.advance(1_000, afterWrites(write), this::refuse);
+    }
+    trio.advance(30_000, afterWrites(100), this::refuse);
+
+    assertThat(trio.events()).doesNotContain("+try-failover");
+  }
+
+  private static String afterWrites(int count) {
+    return "%s\r\nrdb_changes_since_last_save:%s\r\nslave_repl_offset:%s"
+        .formatted(ThreeNodeFixture.LINKED, count, 1_000 + count);
+  }
+
   private void refuse() {
     trio.pong(EngineFixture.MASTER, PingReply.LOCKED_OUT);
   }
