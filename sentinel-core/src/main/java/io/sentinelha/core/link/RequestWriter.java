@@ -9,14 +9,17 @@ import io.sentinelha.core.engine.Guard;
 import io.sentinelha.core.engine.HelloMessage;
 import io.sentinelha.core.engine.LinkId;
 import io.sentinelha.core.engine.LinkRequest;
+import io.sentinelha.core.engine.MemoryUse;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.RoleAnswer;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -32,6 +35,10 @@ final class RequestWriter {
   private static final String SYNC_READS = "sync-reads";
   private static final String OLD_MIN_REPLICAS = "min-slaves-to-write";
   private static final String OLD_MAX_LAG = "min-slaves-max-lag";
+  private static final String EVICTION_POLICY = "maxmemory-policy";
+
+  private static final String WOULD_EVICT =
+      "; without CONFIG SET, a promotion would evict keys. Raise the node's maxmemory";
 
   private static final long MILLIS_PER_SECOND = 1_000;
 
@@ -47,6 +54,11 @@ final class RequestWriter {
   /** The last role change sent in a transaction, until EXEC shows that it was not aborted. */
   private volatile Optional<LinkRequest.ChangeRole> unconfirmedRoleChange = Optional.empty();
 
+  /** The requests that wait behind a promotion, until the node has stopped its eviction. */
+  private final Queue<Effect.Send> waiting = new ArrayDeque<>();
+
+  private boolean isStoppingEviction;
+
   RequestWriter(Effect.Open open, CommandSender to, Consumer<Event> sink, NodeErrorLog errorLog) {
     this.link = open.link();
     this.attempt = open.attempt();
@@ -56,7 +68,11 @@ final class RequestWriter {
     this.pings = new ReplicationPings(open.address(), to);
   }
 
-  void write(Effect.Send effect) {
+  synchronized void write(Effect.Send effect) {
+    if (isStoppingEviction) {
+      waiting.add(effect);
+      return;
+    }
     switch (effect.request()) {
       case LinkRequest.Ping _ -> to.text(answer -> sink.accept(ping(answer)), "PING");
       case LinkRequest.Info _ -> to.text(answer -> sink.accept(info(answer)), "INFO");
@@ -67,7 +83,20 @@ final class RequestWriter {
         pings.repair();
       }
       case LinkRequest.IsDown question -> isDown(sentinel(effect), question);
+      case LinkRequest.ChangeRole change when change.stopsEviction() -> {
+        isStoppingEviction = true;
+        to.text(
+            answer -> evictionStopped(change, answer),
+            "CONFIG",
+            "SET",
+            EVICTION_POLICY,
+            MemoryUse.NO_EVICTION);
+      }
       case LinkRequest.ChangeRole change -> changeRole(change);
+      case LinkRequest.SetEvictionPolicy set -> {
+        to.sendIgnoringReply("CONFIG", "SET", EVICTION_POLICY, set.policy());
+        send(List.of("CONFIG", "REWRITE"), error -> new Event.EvictionPolicySet(link, attempt));
+      }
       case LinkRequest.KillScript _ ->
           send(List.of("SCRIPT", "KILL"), error -> new Event.KillScriptAnswered(link, attempt));
       case LinkRequest.ReadGuard _ -> {
@@ -190,6 +219,23 @@ final class RequestWriter {
       return new Event.IsDownAnswered(link, attempt, question.masterId(), down == 1, leader, epoch);
     }
     return new Event.IsDownFailed(link, attempt, question.masterId());
+  }
+
+  /**
+   * A master evicts before it runs its next command, so the promotion waits for this reply. A
+   * transaction would not do: a server that denies MULTI runs the promotion regardless.
+   */
+  private synchronized void evictionStopped(LinkRequest.ChangeRole change, Answer<String> answer) {
+    isStoppingEviction = false;
+    if (answer.error().isEmpty()) {
+      changeRole(change);
+    } else {
+      Optional<String> refusal = answer.error().map(error -> error + WOULD_EVICT);
+      sink.accept(new Event.RoleChangeAnswered(link, attempt, refusal));
+    }
+    while (!isStoppingEviction && !waiting.isEmpty()) {
+      write(waiting.remove());
+    }
   }
 
   private void changeRole(LinkRequest.ChangeRole change) {

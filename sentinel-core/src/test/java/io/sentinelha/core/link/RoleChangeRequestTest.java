@@ -134,6 +134,31 @@ final class RoleChangeRequestTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({"+OK, true", "-NOPERM no permissions, false"})
+  void aPromotionWaitsUntilEvictionHasStopped(String config, boolean isPromoted) throws Exception {
+    try (LinksUnderTest links = new LinksUnderTest();
+        ScriptedServer server =
+            new ScriptedServer(
+                ScriptedServer.answering(
+                    heard, request -> request.startsWith("CONFIG") ? config : "+OK"))) {
+      links.open(server.address(), ChannelKind.COMMAND);
+      links.next(Event.ChannelOpened.class);
+      links.send(new LinkRequest.ChangeRole(Optional.empty(), Guard.OFF, false).withoutEviction());
+      links.send(new LinkRequest.Ping());
+      assertThat(links.next(Event.RoleChangeAnswered.class).error().isEmpty())
+          .isEqualTo(isPromoted);
+      links.next(Event.PingAnswered.class);
+
+      String stop = "CONFIG SET maxmemory-policy noeviction";
+      if (isPromoted) {
+        assertThat(heard).containsSubsequence(stop, "SLAVEOF NO ONE", "CONFIG REWRITE", "PING");
+      } else {
+        assertThat(heard).endsWith(stop, "PING").doesNotContain("SLAVEOF NO ONE");
+      }
+    }
+  }
+
   @Test
   void aPeerIsAskedByTheNameThatTheMastersSettingsGive() throws Exception {
     try (LinksUnderTest links = new LinksUnderTest();

@@ -10,6 +10,7 @@ import io.sentinelha.core.engine.HandoverRequest;
 import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.KeyStats;
 import io.sentinelha.core.engine.LinkRequest;
+import io.sentinelha.core.engine.MemoryUse;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.model.NodeSnapshot;
@@ -575,6 +576,10 @@ public final class SimulatedDataServer extends SimulatedHost {
         guard = set.guard();
         from.toClient(new Event.GuardAnswered(from.link(), attempt, Optional.empty()));
       }
+      case LinkRequest.SetEvictionPolicy set -> {
+        memory.setPolicy(set.policy());
+        from.toClient(new Event.EvictionPolicySet(from.link(), attempt));
+      }
       case LinkRequest.PauseWrites pause -> {
         pausedUntil = world.scheduler.now() + pause.millis();
         if (pause.disconnectsClients()) {
@@ -638,6 +643,11 @@ public final class SimulatedDataServer extends SimulatedHost {
     if (isLoading()) {
       Optional<String> error = Optional.of("LOADING Redis is loading the dataset in memory");
       from.toClient(new Event.RoleChangeAnswered(from.link(), from.attempt(), error));
+      return;
+    }
+    if (change.stopsEviction() && !memory.setPolicy(MemoryUse.NO_EVICTION)) {
+      from.toClient(
+          new Event.RoleChangeAnswered(from.link(), from.attempt(), Optional.of("NOPERM")));
       return;
     }
     if (change.abortsFailover()) {

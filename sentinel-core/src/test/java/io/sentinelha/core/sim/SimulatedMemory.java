@@ -11,6 +11,9 @@ public final class SimulatedMemory {
   private boolean isReported;
   private boolean evicts;
 
+  /** Whether the supervisors' user may not run CONFIG SET. */
+  boolean refusesConfig;
+
   /** Sets a limit, with {@code allkeys-lru}. */
   public void evictAbove(long keys) {
     maxKeys = keys;
@@ -21,6 +24,21 @@ public final class SimulatedMemory {
   /** Sets {@code maxmemory 0}. */
   public void removeLimit() {
     evictAbove(Long.MAX_VALUE);
+  }
+
+  /** Changes the limit, and keeps the policy. */
+  void setMaxKeys(long keys) {
+    maxKeys = keys;
+  }
+
+  /** Returns whether the server accepts the policy. */
+  boolean setPolicy(String policy) {
+    evicts = refusesConfig ? evicts : !policy.equals(MemoryUse.NO_EVICTION);
+    return !refusesConfig;
+  }
+
+  boolean evicts() {
+    return evicts;
   }
 
   public long maxKeys() {

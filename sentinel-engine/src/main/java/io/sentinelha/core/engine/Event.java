@@ -72,7 +72,8 @@ public sealed interface Event
         Event.SummaryAnswered,
         Event.RestoreGroup,
         Event.BarriersClosed,
-        Event.ProxyCounts {
+        Event.ProxyCounts,
+        Event.EvictionPolicySet {
 
   /** The state is loaded and the listener is open. */
   record Started() implements Event {}
@@ -190,6 +191,9 @@ public sealed interface Event
   /** The answer to {@link LinkRequest.ReadGuard}; empty when it was an error. */
   record GuardRead(LinkId link, long attempt, Optional<Guard> guard)
       implements Event, OfConnection {}
+
+  /** The answer to {@link LinkRequest.SetEvictionPolicy}. The next INFO shows the outcome. */
+  record EvictionPolicySet(LinkId link, long attempt) implements Event, OfConnection {}
 
   /** The answer to {@link LinkRequest.SetGuard}. */
   record GuardAnswered(LinkId link, long attempt, Optional<String> error)

@@ -17,6 +17,8 @@ public enum EventName {
   CONVERT_TO_SLAVE("+convert-to-slave", Level.NOTICE),
   DUPLICATE_SLAVE("-duplicate-slave", Level.NOTICE),
   ELECTED_LEADER("+elected-leader"),
+  EVICTION_RESUMED("-eviction-suspended"),
+  EVICTION_SUSPENDED("+eviction-suspended"),
   FAILOVER_END("+failover-end"),
   FAILOVER_END_FOR_TIMEOUT("+failover-end-for-timeout"),
   FAILOVER_END_UNDONE("+failover-end-undone"),

@@ -36,7 +36,8 @@ public sealed interface LinkRequest
         LinkRequest.TellRole,
         LinkRequest.ReadFsync,
         LinkRequest.SendSummary,
-        LinkRequest.CloseBarriers {
+        LinkRequest.CloseBarriers,
+        LinkRequest.SetEvictionPolicy {
 
   record Ping() implements LinkRequest {}
 
@@ -81,6 +82,8 @@ public sealed interface LinkRequest
    * @param epoch in a lossless group: a node that has seen a later epoch refuses
    * @param abortsFailover whether FAILOVER ABORT is sent first
    * @param keepsSubscribers whether subscribers stay connected, because proxies have prepared them
+   * @param stopsEviction whether the node must first accept {@code maxmemory-policy noeviction}; if
+   *     it does not, its role stays
    */
   record ChangeRole(
       Optional<Endpoint> master,
@@ -88,8 +91,19 @@ public sealed interface LinkRequest
       boolean withoutTransaction,
       OptionalLong epoch,
       boolean abortsFailover,
-      boolean keepsSubscribers)
+      boolean keepsSubscribers,
+      boolean stopsEviction)
       implements LinkRequest {
+
+    public ChangeRole(
+        Optional<Endpoint> master,
+        Guard guard,
+        boolean withoutTransaction,
+        OptionalLong epoch,
+        boolean abortsFailover,
+        boolean keepsSubscribers) {
+      this(master, guard, withoutTransaction, epoch, abortsFailover, keepsSubscribers, false);
+    }
 
     public ChangeRole(
         Optional<Endpoint> master,
@@ -103,7 +117,15 @@ public sealed interface LinkRequest
     public ChangeRole(Optional<Endpoint> master, Guard guard, boolean withoutTransaction) {
       this(master, guard, withoutTransaction, OptionalLong.empty(), false);
     }
+
+    public ChangeRole withoutEviction() {
+      return new ChangeRole(
+          master, guard, withoutTransaction, epoch, abortsFailover, keepsSubscribers, true);
+    }
   }
+
+  /** Set and save the node's maxmemory-policy. Answered by {@code EvictionPolicySet}. */
+  record SetEvictionPolicy(String policy) implements LinkRequest {}
 
   /** SCRIPT KILL, for a node that replies BUSY. It never kills a script that has written. */
   record KillScript() implements LinkRequest {}

@@ -2,16 +2,15 @@ package io.sentinelha.core.engine.failover;
 
 import io.sentinelha.core.engine.KeyStats;
 import io.sentinelha.core.engine.MemoryUse;
-import io.sentinelha.core.engine.model.LastInfo;
 import io.sentinelha.core.engine.model.NodeSnapshot;
 import io.sentinelha.core.engine.model.SelectionContext;
 
 /**
- * Tells whether a promotion would evict keys that the group keeps now. A replica ignores its {@code
- * maxmemory}, and applies it before the first command that it runs as a master.
+ * Tells whether a node has the memory to be the master. A replica ignores its {@code maxmemory},
+ * and applies it before the first command that it runs as a master.
  *
  * <p>A cache that is full on every node loses nothing by a promotion, because its master evicts at
- * the same limit. So a replica is measured against the master, and not against its limit alone.
+ * the same limit. So a node is measured against the master, and not against its limit alone.
  */
 public final class MemoryFit {
 
@@ -24,41 +23,63 @@ public final class MemoryFit {
   private MemoryFit() {}
 
   public static boolean wouldEvict(NodeSnapshot replica, SelectionContext c) {
-    return wouldEvict(replica.info(), c.master().info());
+    return wouldEvict(replica.data().stats(), c.master().data().stats().memory());
   }
 
-  /** The same from the last INFO of each. The two are the same node if it takes its role back. */
-  public static boolean wouldEvict(LastInfo node, LastInfo master) {
-    KeyStats stats = node.data().stats();
-    MemoryUse own = stats.memory();
+  /**
+   * Whether a promotion would evict keys that the master keeps. The two are the same node if that
+   * takes its role back, or is the head of a standby.
+   */
+  public static boolean wouldEvict(KeyStats node, MemoryUse master) {
     boolean hasEvictableKeys =
-        switch (own.evicts()) {
+        switch (node.memory().evicts()) {
           case NO_KEYS -> false;
-          case EXPIRING_KEYS -> stats.expiring() > 0;
-          case ALL_KEYS -> node.data().hasKeys();
+          case EXPIRING_KEYS -> node.expiring() > 0;
+          case ALL_KEYS -> true;
         };
-    if (!hasEvictableKeys || own.used() <= percent(own.limit(), 100 - MARGIN_PERCENT)) {
+    return hasEvictableKeys && lacksMemory(node.memory(), master);
+  }
+
+  public static boolean lacksMemory(NodeSnapshot replica, SelectionContext c) {
+    return lacksMemory(replica.data().stats().memory(), c.master().data().stats().memory());
+  }
+
+  /** Whether a node would evict keys or refuse writes, where the master does not. */
+  public static boolean lacksMemory(MemoryUse node, MemoryUse master) {
+    if (!isFull(node)) {
       return false;
     }
-    // The head of a standby ignores its limit too, which then says nothing about the data.
-    MemoryUse usual = master.data().stats().memory();
-    if (!usual.isKnown() || (master.isReplica() && isFarAboveLimit(usual))) {
-      return isFarAboveLimit(own);
+    // A master with a lower limit holds more than that, so its settings say nothing of the data.
+    if (!master.isKnown() || hasLowerLimit(master, node)) {
+      return isFarAboveLimit(node);
     }
-    return own.evicts().compareTo(usual.evicts()) > 0
-        || own.limit() < percent(usual.limit(), 100 - MARGIN_PERCENT);
+    return hasLowerLimit(node, master)
+        || node.evicts().compareTo(master.evicts()) > 0
+        || (isFarAboveLimit(master) && isFarAboveLimit(node));
   }
 
-  /** Why a replica that would evict ranks below one that would not. */
+  /** Whether a node has reached its limit, or nearly so. */
+  public static boolean isFull(MemoryUse node) {
+    return node.limit() > 0 && node.used() > percent(node.limit(), 100 - MARGIN_PERCENT);
+  }
+
+  /** Why a replica that lacks memory ranks below one that does not. */
   static String describe(NodeSnapshot replica) {
-    MemoryUse own = replica.data().stats().memory();
-    return "its data does not fit: %s bytes used, maxmemory %s, %s"
-        .formatted(own.used(), own.limit(), own.policy());
+    return describe(replica.data().stats().memory());
   }
 
-  private static boolean isFarAboveLimit(MemoryUse memory) {
-    return memory.limit() > 0
-        && memory.used() - memory.limit() > percent(memory.limit(), OVERHEAD_PERCENT);
+  public static String describe(MemoryUse node) {
+    return "its data does not fit its maxmemory (%s of %s bytes)"
+        .formatted(node.used(), node.limit());
+  }
+
+  private static boolean hasLowerLimit(MemoryUse node, MemoryUse other) {
+    return node.limit() > 0
+        && (other.limit() == 0 || node.limit() < percent(other.limit(), 100 - MARGIN_PERCENT));
+  }
+
+  private static boolean isFarAboveLimit(MemoryUse node) {
+    return node.limit() > 0 && node.used() - node.limit() > percent(node.limit(), OVERHEAD_PERCENT);
   }
 
   private static long percent(long bytes, int percent) {

@@ -143,14 +143,15 @@ public record RoleCommands(EngineContext ctx, MonitoredMaster master) {
     if (lead.isEmpty() || chosen != master.node() || chosen.role.reported != Role.PRIMARY) {
       OptionalLong epoch = lead.stream().mapToLong(l -> l.view().term().epoch()).findAny();
       master.observer.promotionSent(chosen);
-      chosen.send(
+      LinkRequest.ChangeRole change =
           new LinkRequest.ChangeRole(
               link,
               master.guardFor(chosen),
               withoutTransaction,
               epoch,
               abortsFailover(chosen),
-              new PreparedTarget(ctx, master).isTarget(chosen)));
+              new PreparedTarget(ctx, master).isTarget(chosen));
+      chosen.send(new EvictionSuspension(ctx, master).protect(chosen, change));
     }
     lead.ifPresent(request -> chosen.send(request));
     chosen.requestInfo();

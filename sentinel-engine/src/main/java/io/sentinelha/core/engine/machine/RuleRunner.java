@@ -5,6 +5,7 @@ import io.sentinelha.core.engine.context.TimerQueue.Schedulable;
 import io.sentinelha.core.engine.failover.ChangedLine;
 import io.sentinelha.core.engine.failover.DownQueries;
 import io.sentinelha.core.engine.failover.ElectionTrigger;
+import io.sentinelha.core.engine.failover.EvictionSuspension;
 import io.sentinelha.core.engine.failover.Failback;
 import io.sentinelha.core.engine.failover.FailoverAbort;
 import io.sentinelha.core.engine.failover.FailoverPauses;
@@ -76,6 +77,7 @@ record RuleRunner(EngineContext ctx, MasterRegistry registry) {
       new SwitchoverRecovery(ctx, master).run();
       master.protocol().reconcileRoles();
       new GuardEnforcer(ctx, master).run();
+      new EvictionSuspension(ctx, master).run();
       new DownQueries(ctx, master).run();
     } else if (new FailoverCommands(ctx, master).completesFailoverInTilt()) {
       master.replicas().stream()

@@ -34,6 +34,9 @@ public final class NodeTask {
   /** When the last request of the lossless protocol was sent. */
   public long requestedAt = EngineTime.NEVER;
 
+  /** Present until the node has its own policy again. It outlasts a switch of the master. */
+  public Optional<SuspendedPolicy> suspendedPolicy = Optional.empty();
+
   void masterMoved() {
     reconfiguration = Reconfiguration.NONE;
     beingPromoted = false;

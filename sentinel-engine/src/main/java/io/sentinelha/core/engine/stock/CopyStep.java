@@ -5,6 +5,7 @@ import io.sentinelha.core.engine.Guard;
 import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.context.EngineContext;
+import io.sentinelha.core.engine.failover.EvictionSuspension;
 import io.sentinelha.core.engine.failover.FailoverAbort;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover.FencingServers;
@@ -34,7 +35,8 @@ record CopyStep(EngineContext ctx, MonitoredMaster master) {
     } else if (check.mayAssignRole(source) && check.mayAssignRole(target)) {
       Guard closed =
           new Guard(UNREACHABLE_REPLICAS, master.settings().enforcedGuard().maxLagSeconds());
-      source.send(new LinkRequest.ChangeRole(Optional.empty(), closed, true));
+      LinkRequest.ChangeRole promotion = new LinkRequest.ChangeRole(Optional.empty(), closed, true);
+      source.send(new EvictionSuspension(ctx, master).protect(source, promotion));
       target.send(
           new LinkRequest.ChangeRole(Optional.of(ctx.announced(source.address)), Guard.OFF, true));
       List.of(source, target).forEach(DataNode::requestInfo);
