@@ -129,7 +129,7 @@ final class SourceSurveyTest {
     operator.run("follow");
     assertThat(operator.run("promote --dry-run")).contains("keeps").doesNotContain("evict");
 
-    setOnEveryNode(operator, "maxmemory 1mb");
+    setOnEveryNode(operator, "maxmemory 500kb");
     Waits.until(
         "status advises a limit for all nodes",
         () ->
@@ -137,8 +137,17 @@ final class SourceSurveyTest {
                 .contains("sentinel set-server outgrown maxmemory"));
 
     setOnEveryNode(operator, "maxmemory-policy allkeys-lru");
-    Waits.until("the policy is seen", () -> !operator.group().status("evicted-bytes").equals("0"));
-    assertThat(operator.run("promote --dry-run")).contains("evict keys").doesNotContain("keeps");
+    Waits.until(
+        "the policy is seen",
+        () ->
+            !site.text(site.supervisors.get(0), "SENTINEL STATUS outgrown")
+                .contains("sentinel set-server outgrown maxmemory"));
+    assertThat(operator.run("promote --dry-run")).contains("keeps", "refuses writes");
+
+    operator.run("promote --yes");
+    ServerProcess master = operator.group().master();
+    assertThat(site.info(master, "maxmemory_policy")).isEqualTo("noeviction");
+    assertThat(site.info(master, "evicted_keys")).isEqualTo("0");
   }
 
   private static void setOnEveryNode(Operator operator, String setting) throws IOException {

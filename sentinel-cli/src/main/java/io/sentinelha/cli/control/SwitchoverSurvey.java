@@ -89,7 +89,8 @@ record SwitchoverSurvey(GroupStatus group, List<Precheck.Item> checks, Set<Endpo
         -node.lagBytes().orElse(Long.MAX_VALUE),
         node.isLinked(),
         node.isLinked() && eligible.contains(at),
-        node.isLinked() && unconfirmed.stream().noneMatch(o -> o.node().equals(Optional.of(at))));
+        node.isLinked() && unconfirmed.stream().noneMatch(o -> o.node().equals(Optional.of(at))),
+        false); // The checks object to a replica that lacks memory.
   }
 
   private List<Objection> ofReplicas(Function<JsonNode, Remedy> remedies) {

@@ -135,6 +135,11 @@ final class PromoteCommand extends ClientCommand {
     long evicted = Long.parseLong(status.fields().getOrDefault("evicted-bytes", "0"));
     String count =
         Amounts.keys(keys) + (most > keys ? ", and the standby has had " + Amounts.keys(most) : "");
+    long lacking = Long.parseLong(status.fields().getOrDefault("lacking-bytes", "0"));
+    if (lacking > 0) {
+      return "The promotion keeps %s. But the data exceeds maxmemory by %s, so the new master refuses writes until you raise that limit with 'sentinel set-server'"
+          .formatted(count, Amounts.bytes(lacking));
+    }
     return evicted == 0
         ? "The promotion keeps " + count
         : "The new master begins with %s. But the data exceeds maxmemory by %s, so it may evict keys at once. To keep them, raise that limit with 'sentinel set-server' before the promotion"

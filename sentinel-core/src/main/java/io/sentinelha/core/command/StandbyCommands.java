@@ -2,11 +2,12 @@ package io.sentinelha.core.command;
 
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.MemoryUse;
 import io.sentinelha.core.engine.PromotedData;
 import io.sentinelha.core.engine.StandbyDetails;
 import io.sentinelha.core.engine.StandbyView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
-import io.sentinelha.core.info.NodeFacts;
+import io.sentinelha.core.whatif.NodeMemory;
 import io.sentinelha.quorum.standby.DiscardConsent;
 import io.sentinelha.quorum.standby.GroupRole;
 import io.sentinelha.quorum.standby.RoleRecord;
@@ -20,6 +21,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /** Handles SENTINEL STANDBY, on which the commands of {@code sentinel standby} are built. */
 record StandbyCommands(
@@ -83,6 +85,7 @@ record StandbyCommands(
     fields.put("promotion-keys", Long.toString(data.keys()));
     fields.put("most-keys", Long.toString(data.mostKeys()));
     fields.put("evicted-bytes", Long.toString(evictedBytes(master)));
+    fields.put("lacking-bytes", Long.toString(lackingBytes(master)));
     fields.putAll(details.promotion().fields());
     fields.put("marks", StandbyMarks.format(details.memory()));
     standby.link().ifPresent(link -> fields.putAll(link.fields()));
@@ -90,14 +93,26 @@ record StandbyCommands(
     return fields;
   }
 
-  /** A replica ignores its maxmemory. The most that one would evict once it is promoted. */
+  /** The most that a node of a full cache would evict once it is promoted. */
   private static long evictedBytes(PrimaryView master) {
+    return promotable(master)
+        .filter(memory -> !memory.isLacking() && memory.use().evicts() != MemoryUse.Evicts.NO_KEYS)
+        .mapToLong(NodeMemory::excess)
+        .reduce(0, Math::max);
+  }
+
+  /** How much memory the best node lacks to take writes; 0 if any has enough. */
+  private static long lackingBytes(PrimaryView master) {
+    return promotable(master)
+        .mapToLong(memory -> memory.isLacking() ? memory.excess() : 0)
+        .min()
+        .orElse(0);
+  }
+
+  private static Stream<NodeMemory> promotable(PrimaryView master) {
     return master
         .nodes()
         .filter(node -> !node.isDown() && (node.isPrimary() || node.priority() != 0))
-        .map(node -> NodeFacts.of(node).memory())
-        .filter(memory -> memory.limit() > 0 && !memory.evictionPolicy().equals("noeviction"))
-        .mapToLong(memory -> memory.counted() - memory.limit())
-        .reduce(0, Math::max);
+        .map(node -> new NodeMemory(master, node));
   }
 }

@@ -4,7 +4,9 @@ import io.sentinelha.core.engine.Account.Verdict.Judgement;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Restraint;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.core.engine.failover.MemoryFit;
 import io.sentinelha.core.whatif.Confirmations;
+import io.sentinelha.core.whatif.NodeMemory;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -111,20 +113,34 @@ public record Forecast(
         .filter(node -> writer.equals(Optional.of(node.address())))
         .findFirst()
         .flatMap(node -> group.shortfall(node, isLost))
-        .map(why ->
-            new Forecast(
-                master,
-                Outcome.WRITES_REFUSED,
-                agreeing,
-                voters,
-                votes,
-                needed,
-                tiltMillis,
-                obstacle,
-                peers,
-                replicas,
-                why))
+        .map(this::refusingWrites)
         .orElse(this);
+  }
+
+  /** The same forecast, unless the promoted replica would keep its data by refusing writes. */
+  Forecast checkingMemory() {
+    return master.replicas().stream()
+        .filter(replica -> promoted().equals(Optional.of(replica.address())))
+        .map(replica -> new NodeMemory(master, replica))
+        .filter(NodeMemory::wouldRefuseWrites)
+        .findFirst()
+        .map(memory -> refusingWrites(MemoryFit.describe(memory.use())))
+        .orElse(this);
+  }
+
+  private Forecast refusingWrites(String why) {
+    return new Forecast(
+        master,
+        Outcome.WRITES_REFUSED,
+        agreeing,
+        voters,
+        votes,
+        needed,
+        tiltMillis,
+        obstacle,
+        peers,
+        replicas,
+        why);
   }
 
   /** The replica that would take over; empty when none would. */

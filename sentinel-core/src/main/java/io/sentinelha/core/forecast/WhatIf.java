@@ -44,6 +44,7 @@ public final class WhatIf {
             master.isFailingOver()
                 ? underWay(view, master)
                 : forecast(view, master, Set.of(), now)
+                    .checkingMemory()
                     .checkingWrites(
                         new Confirmations(master, evidence, now), master.address()::equals));
   }

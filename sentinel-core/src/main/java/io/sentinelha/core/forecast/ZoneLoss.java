@@ -49,7 +49,9 @@ public record ZoneLoss(
   }
 
   public Forecast forecast() {
-    return ofRoles().checkingWrites(new Confirmations(master, evidence, now), this::isLost);
+    return ofRoles()
+        .checkingMemory()
+        .checkingWrites(new Confirmations(master, evidence, now), this::isLost);
   }
 
   private Forecast ofRoles() {

@@ -41,6 +41,7 @@ public record Successors(Confirmations group) {
         group.confirmed(replica),
         !replica.isDown() && !replica.link().isLost(group.now()),
         master.eligibilityOf(replica).obstacle().isEmpty(),
-        group.obstacle(replica).isEmpty());
+        group.obstacle(replica).isEmpty(),
+        new NodeMemory(master, replica).isLacking());
   }
 }

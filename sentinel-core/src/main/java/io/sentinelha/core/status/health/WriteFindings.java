@@ -3,6 +3,7 @@ package io.sentinelha.core.status.health;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Guard;
 import io.sentinelha.core.engine.LinkView;
+import io.sentinelha.core.engine.MemoryUse;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
@@ -249,8 +250,23 @@ record WriteFindings(
     return master.standby().isStandby()
         ? Remedy.of("if the machines have the memory, raise the limit")
             .withCommand(commands.sentinel("set-server", "maxmemory", size))
-        : Remedy.of("delete keys or, if its machine has the memory, raise the limit")
+        : allowEviction()
+            .then("delete keys or, if its machine has the memory, raise the limit")
             .withCommand(commands.redis(node.address(), "CONFIG", "SET", "maxmemory", size));
+  }
+
+  /** If other nodes evict, a supervisor may have set noeviction for the master's promotion. */
+  private Remedy allowEviction() {
+    return master.replicas().stream()
+        .map(replica -> NodeFacts.of(replica).memory().evictionPolicy())
+        .filter(policy -> policy.matches("(allkeys|volatile)-[a-z]+"))
+        .filter(any -> info().memory().evictionPolicy().equals(MemoryUse.NO_EVICTION))
+        .findFirst()
+        .map(policy ->
+            Remedy.of("if it may lose the keys that do not fit, give it the replicas' policy: ")
+                .then(commands.redis(node.address(), "CONFIG", "SET", "maxmemory-policy", policy))
+                .then("; otherwise "))
+        .orElse(Remedy.of(""));
   }
 
   private boolean canEvict(String policy) {

@@ -4,6 +4,8 @@ import static java.util.stream.Collectors.joining;
 
 import io.sentinelha.core.engine.AcceptedDifferences;
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.KeyStats;
+import io.sentinelha.core.engine.failover.MemoryFit;
 import io.sentinelha.core.status.Finding;
 import io.sentinelha.core.status.FindingCode;
 import io.sentinelha.core.status.Precheck;
@@ -184,7 +186,15 @@ public record DriftFindings(
     Map<String, String> tolerated = new HashMap<>(replica.settings().settings());
     reported.forEach(difference -> tolerated.put(difference.name(), difference.wanted()));
     return SettingDrift.dataLoss(
-        new NodeSettings(tolerated, master.settings().facts()), replica.settings());
+            new NodeSettings(tolerated, master.settings().facts()), replica.settings())
+        .map(loss -> refusesWrites(master, replica) ? SettingDrift.REFUSES_WRITES : loss);
+  }
+
+  /** Whether a promotion would suspend the replica's eviction, to keep the present data. */
+  private static boolean refusesWrites(NodeReplies master, NodeReplies replica) {
+    KeyStats own = replica.settings().facts().keyspace().stats();
+    return own.memory().used() > own.memory().limit()
+        && MemoryFit.wouldEvict(own, master.settings().facts().keyspace().stats().memory());
   }
 
   private static Optional<String> settingsText(

@@ -19,6 +19,8 @@ import java.util.stream.Stream;
  */
 public final class SettingDrift {
 
+  static final String REFUSES_WRITES = "its data exceeds maxmemory, so it would refuse writes";
+
   /**
    * What a node reports.
    *
@@ -204,8 +206,9 @@ public final class SettingDrift {
     long used = after.facts().memory().counted();
     if (limit > 0 && (limitBefore == 0 || limit < limitBefore) && used > limit) {
       return Optional.of(
-          "its data exceeds maxmemory, so it would "
-              + (evictionReach(after) == 0 ? "refuse writes" : "evict keys"));
+          evictionReach(after) == 0
+              ? REFUSES_WRITES
+              : "its data exceeds maxmemory, so it would evict keys");
     }
     if (after.number("databases") > 0
         && before.facts().keyspace().keys().keySet().stream()

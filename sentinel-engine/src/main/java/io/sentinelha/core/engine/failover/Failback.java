@@ -131,6 +131,7 @@ public record Failback(EngineContext ctx, MonitoredMaster master) {
     return replica.role.reported == Role.REPLICA
         && replica.followsMaster()
         && replica.info().replicationUp()
+        && !MemoryFit.lacksMemory(replica, master.node())
         && new Switchover(ctx, master).refusal(Optional.of(replica.address)).isEmpty();
   }
 }

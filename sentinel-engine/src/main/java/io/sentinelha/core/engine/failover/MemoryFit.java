@@ -2,6 +2,7 @@ package io.sentinelha.core.engine.failover;
 
 import io.sentinelha.core.engine.KeyStats;
 import io.sentinelha.core.engine.MemoryUse;
+import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.NodeSnapshot;
 import io.sentinelha.core.engine.model.SelectionContext;
 
@@ -42,6 +43,10 @@ public final class MemoryFit {
 
   public static boolean lacksMemory(NodeSnapshot replica, SelectionContext c) {
     return lacksMemory(replica.data().stats().memory(), c.master().data().stats().memory());
+  }
+
+  static boolean lacksMemory(DataNode node, DataNode master) {
+    return lacksMemory(node.data().stats().memory(), master.data().stats().memory());
   }
 
   /** Whether a node would evict keys or refuse writes, where the master does not. */

@@ -9,6 +9,7 @@ import io.sentinelha.core.engine.Endpoint;
  * @param offset how far it has confirmed the master's writes; only the order of offsets matters
  * @param isUp whether it runs, so that a request may name it
  * @param isEligible whether the engine would promote it even if no request named it
+ * @param lacksMemory whether its data is known not to fit its {@code maxmemory}
  */
 public record Candidate(
     Endpoint address,
@@ -17,7 +18,8 @@ public record Candidate(
     long offset,
     boolean isUp,
     boolean isEligible,
-    boolean confirmsWrites) {
+    boolean confirmsWrites,
+    boolean lacksMemory) {
 
   /** Whether it is up, and its priority allows a promotion. */
   public boolean isAvailable() {

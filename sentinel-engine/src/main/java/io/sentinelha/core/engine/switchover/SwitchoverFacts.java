@@ -52,6 +52,7 @@ public record SwitchoverFacts(
   Comparator<Candidate> preference() {
     return Comparator.comparing((Candidate r) -> !r.isEligible())
         .thenComparing(r -> !r.confirmsWrites())
+        .thenComparing(Candidate::lacksMemory)
         .thenComparing(r -> preferredZone.isPresent() && !preferredZone.get().equals(r.zone()))
         .thenComparingInt(Candidate::priority);
   }

@@ -18,11 +18,11 @@ final class SwitchoverPlanTest {
   private static final TargetRequest BEST = TargetRequest.of(Optional.empty());
 
   private static Candidate healthy(Endpoint address, int priority, long offset) {
-    return new Candidate(address, "east", priority, offset, true, true, true);
+    return new Candidate(address, "east", priority, offset, true, true, true, false);
   }
 
   private static Candidate behind(Endpoint address, int priority) {
-    return new Candidate(address, "east", priority, 0, true, true, false);
+    return new Candidate(address, "east", priority, 0, true, true, false, false);
   }
 
   private static Objection blocking(Kind kind, Endpoint master, Endpoint node) {
@@ -76,7 +76,7 @@ final class SwitchoverPlanTest {
 
   @Test
   void aFailedCheckDoesNotOverruleTheZonePolicy() {
-    Candidate remote = new Candidate(B, "west", 100, 9, true, true, true);
+    Candidate remote = new Candidate(B, "west", 100, 9, true, true, true, false);
     SwitchoverFacts facts =
         new SwitchoverFacts(
             MASTER,
@@ -90,7 +90,7 @@ final class SwitchoverPlanTest {
   @Test
   void onlyARequestForItsZoneChoosesAReplicaThatThePolicyExcludes() {
     SwitchoverFacts facts =
-        group(behind(A, 100), new Candidate(B, "west", 1, 9, true, false, true));
+        group(behind(A, 100), new Candidate(B, "west", 1, 9, true, false, true, false));
 
     assertThat(SwitchoverPlan.of(BEST, facts).target()).isEmpty();
     assertThat(SwitchoverPlan.of(inZone("west"), facts).target()).contains(B);
