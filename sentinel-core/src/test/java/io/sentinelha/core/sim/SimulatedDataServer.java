@@ -214,6 +214,10 @@ public final class SimulatedDataServer extends SimulatedHost {
     forgetMaster();
     isAppendOnly = false;
     restart(StartupData.FOREIGN);
+    if (standalone) {
+      data = data.withoutHistory(data.stream()); // Only a replica makes Redis count an offset.
+      lacksBacklog = true;
+    }
     file = data.copy();
     isUnrelated = true;
     hasJustTakenAddress = true;

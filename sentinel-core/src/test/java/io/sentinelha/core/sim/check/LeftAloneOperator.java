@@ -77,7 +77,7 @@ public final class LeftAloneOperator {
       return Optional.of(OperatorStep.BETTER_COPY);
     }
     if (!erasures.acknowledgedOnlyIn(node.data(), master).isEmpty()) {
-      return Optional.of(OperatorStep.LAST_WRITES);
+      return Optional.of(OperatorStep.EXCUSED_WRITES);
     }
     boolean isPlainlySafe = node.data().keys() == 0 || master.data().covers(node.data());
     return isPlainlySafe ? Optional.empty() : Optional.of(OperatorStep.UNORDERED_COPY);

@@ -4,8 +4,8 @@ package io.sentinelha.core.sim.check;
 public enum OperatorStep {
   /** A node was left alone, and had writes that may not be erased. */
   BETTER_COPY,
-  /** A node was left alone, and had only writes that the bound would have allowed to erase. */
-  LAST_WRITES,
+  /** A node was left alone, and had writes that the master lacks, but that may be erased. */
+  EXCUSED_WRITES,
   /** A node was left alone, and the master had all its writes, but no position showed that. */
   UNORDERED_COPY,
   /** Another application's server was left alone. */
