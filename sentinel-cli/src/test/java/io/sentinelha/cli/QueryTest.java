@@ -352,6 +352,15 @@ final class QueryTest {
   }
 
   @Test
+  void aSupervisorThatDoesNotKnowKeepGetsNoPlainFailover() {
+    CliResult outcome = ask("failover", "orders", "--keep", "127.0.0.1:6381", "--yes");
+
+    assertThat(outcome.status()).isEqualTo(1);
+    assertThat(outcome.err()).contains("does not support --keep").doesNotContain("NOGOODSLAVE");
+    assertThat(ask("failover", "orders", "--keep", "nowhere").status()).isEqualTo(2);
+  }
+
+  @Test
   void aFailoverSaysThatTheForecastIsNotAboutItself() {
     assertThat(ask("failover", "orders", "--yes").out())
         .contains("what-if, without this command: would NOT be failed over");

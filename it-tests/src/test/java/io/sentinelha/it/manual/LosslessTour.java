@@ -103,7 +103,7 @@ final class LosslessTour {
     showWait(
         "redis-power-cut-and-disk",
         "10.0.0.2:6379 or 10.0.0.3:6379 has the last acknowledged writes (for ");
-    runBetweenElections("failover mymaster --yes");
+    runBetweenElections("failover mymaster --keep 10.0.0.2:6379 --yes");
     awaitOrders();
   }
 

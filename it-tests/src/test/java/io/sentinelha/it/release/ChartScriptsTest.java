@@ -195,7 +195,9 @@ final class ChartScriptsTest {
     await(
         "the supervisor reaches the servers",
         () -> assertThat(supervisor.call("sentinel replicas mymaster")).contains("flags\nslave\n"));
-    supervisor.run("sentinel", "failover", "mymaster", "-h", supervisor.address);
+    String kept = chosen.name + ChartPod.DOMAIN + ":6379";
+    supervisor.run(
+        "sentinel", "failover", "mymaster", "--keep", kept, "--yes", "-h", supervisor.address);
     servers.remove(gone);
     assertThat(asOrders(readyMaster(), "incr", "orders:count")).isEqualTo("3");
   }

@@ -40,7 +40,7 @@ public record Proofs(Facts facts) {
   }
 
   /** A server that has restarted still counts, if it is known how far it can have confirmed. */
-  private boolean hasAllSinceStop(Server server, Server other) {
+  boolean hasAllSinceStop(Server server, Server other) {
     return facts.isCertain()
         && facts.latestEpoch().isPresent()
         && other

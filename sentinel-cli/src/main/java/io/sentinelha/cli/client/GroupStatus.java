@@ -17,6 +17,7 @@ import tools.jackson.databind.JsonNode;
  * @param nodes the master first
  * @param supervisors all but the one that replied
  * @param role primary, seeding, standby or stopped
+ * @param unorderedCopies the nodes among which an operator must choose to end an outage
  * @param outage what the supervisor has observed since it marked the master as down
  */
 public record GroupStatus(
@@ -37,6 +38,7 @@ public record GroupStatus(
     String role,
     Standby standby,
     List<Link> links,
+    List<String> unorderedCopies,
     JsonNode json) {
 
   /** With --json, it is printed as it was received. */
@@ -65,6 +67,8 @@ public record GroupStatus(
    * @param role master or replica
    * @param state ok, unlinked or down
    * @param running whether it replies, which a node that counts as down may still do
+   * @param follows the master that it names; empty if it names none
+   * @param offset in the history of that replication ID; empty if its data has no position
    * @param canStop yes, no or after-switchover
    */
   public record Node(
@@ -77,12 +81,21 @@ public record GroupStatus(
       Optional<Long> lagBytes,
       int priority,
       boolean secondMaster,
+      boolean unrelated,
+      String follows,
+      Optional<Long> keys,
+      String replicationId,
+      Optional<Long> offset,
       String canStop,
       String canStopReason) {
 
     /** Whether it is the master and up, or replicates from the master. */
     public boolean isLinked() {
       return state.equals("ok");
+    }
+
+    public boolean isAnswering() {
+      return running || !state.equals("down");
     }
   }
 

@@ -16,6 +16,7 @@ import io.sentinelha.core.forecast.Forecast;
 import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -71,6 +72,12 @@ final class ManualMasterChange {
   }
 
   void confirmPlan(String plan, String forecastLabel, boolean isConfirmed) {
+    printPlan(plan, forecastLabel);
+    Consent.SCRIPTS_PROCEED.require("", isConfirmed);
+    requireSameMaster();
+  }
+
+  void printPlan(String plan, String forecastLabel) {
     if (!output.isJson()) {
       print(name + " is at " + before + ". " + plan + ":");
       for (Map<String, String> replica : target.request("REPLICAS", name).maps()) {
@@ -90,8 +97,6 @@ final class ManualMasterChange {
                 + " is running but refuses the supervisors, so it cannot be made a replica");
       }
     }
-    Consent.SCRIPTS_PROCEED.require("", isConfirmed);
-    requireSameMaster();
   }
 
   /** The link status comes from the last INFO, which is outdated for an unreachable replica. */
@@ -135,10 +140,16 @@ final class ManualMasterChange {
 
   /** Runs a request that returns once the master has changed, and prints events meanwhile. */
   void execute(String kind, Runnable request) {
+    execute(kind, Map.of(), request);
+  }
+
+  /** The same, with further fields for a JSON result. */
+  void execute(String kind, Map<String, Object> details, Runnable request) {
     if (output.isJson()) {
       request.run();
-      ResultPrinter.json(
-          output.out(), kind, Map.of("name", name, "from", before, "to", currentAddress()));
+      Map<String, Object> result = new HashMap<>(details);
+      result.putAll(Map.of("name", name, "from", before, "to", currentAddress()));
+      ResultPrinter.json(output.out(), kind, result);
       return;
     }
     CompletableFuture<Void> steps;

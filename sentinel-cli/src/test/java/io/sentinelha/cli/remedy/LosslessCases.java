@@ -9,6 +9,7 @@ import static io.sentinelha.core.status.FindingCode.LOSSLESS_START_ROLE;
 import static io.sentinelha.core.status.FindingCode.LOSSLESS_UNVERIFIED;
 import static io.sentinelha.core.status.FindingCode.NO_REPLICA;
 import static io.sentinelha.core.status.FindingCode.NO_TERM;
+import static io.sentinelha.core.status.FindingCode.OUTAGE;
 import static io.sentinelha.core.status.FindingCode.PERSISTENCE_WEAK;
 import static io.sentinelha.core.status.FindingCode.PRIORITY_0_CONFIRMS;
 import static io.sentinelha.core.status.FindingCode.PROXY_REFUSED;
@@ -78,6 +79,35 @@ final class LosslessCases {
     group
         .see(TOO_FEW_SERVERS)
         .follow("start or repair " + group.server(1).address(), group.server(1)::start);
+  }
+
+  @Ends(value = OUTAGE, slow = true)
+  static void unorderedCopies(RemedyGroup group) throws Exception {
+    group.serverLines.addAll(List.of("appendonly yes", "appendfsync always"));
+    group.settings.add("write-safety lossless");
+    group.start();
+    group.set("down-after-milliseconds 5000");
+    RemedyGroup.eventually(() -> group.server(0).send("SET a 1"));
+    for (Daemon replica : List.of(group.server(1), group.server(2))) {
+      replica.awaitInfo("db0:keys=1");
+      replica.awaitInfo("aof_rewrite_in_progress:0");
+    }
+    group.supervisor(0).stop();
+    group.servers.forEach(Daemon::stop);
+    Shell.run("rm -rf appendonlydir dump.rdb", group.server(0).home);
+    for (Daemon server : group.servers) {
+      server.restartWith("replicaof", "127.0.0.1 0");
+    }
+    group.supervisor(0).start();
+    String keep = "--keep " + group.server(2).address();
+    Shown outage = group.see(OUTAGE, keep).leaving(LOSSLESS_NO_WAIT);
+
+    CliResult guess = group.attempt("failover --yes");
+    assertThat(guess.status()).isEqualTo(1);
+    assertThat(guess.err()).contains(keep, "--keep " + group.server(1).address());
+
+    outage.type(outage.command(keep) + " --yes").awaitEnd();
+    group.server(0).awaitInfo("db0:keys=1");
   }
 
   /** Needs the right to mount, because only that makes a file read-only for root. */

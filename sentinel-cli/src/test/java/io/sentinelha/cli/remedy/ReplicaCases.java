@@ -22,6 +22,7 @@ import static io.sentinelha.core.status.FindingCode.UNCHECKED;
 import static io.sentinelha.core.status.FindingCode.WRITES_WOULD_FAIL;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.cli.CliResult;
 import io.sentinelha.cli.Daemon;
 import io.sentinelha.resp.client.RespClient;
 import java.nio.file.Files;
@@ -123,6 +124,39 @@ final class ReplicaCases {
     group.see(LEFT_ALONE).paste("REPLICAOF");
     group.server(2).restartWith("replicaof", "127.0.0.1 " + other.port);
     group.see(LEFT_ALONE).paste("remove-replica");
+  }
+
+  @Ends(LEFT_ALONE)
+  static void keepTheNodeThatIsLeftAlone(RemedyGroup group) throws Exception {
+    keepOneCopy(group, 0, "3");
+  }
+
+  /** An empty replica has taken over, and the former master returns with the only copy. */
+  private static void keepOneCopy(RemedyGroup group, int kept, String keys) throws Exception {
+    group.settings.add("max-failover-delay 0");
+    group.start(2, 1);
+    group.server(1).stop();
+    Files.deleteIfExists(group.server(1).home.resolve("dump.rdb"));
+    group.server(0).send("MSET a 1 b 2 c 3", "SAVE");
+    String plan = "failover --dry-run --keep " + group.server(0).address();
+    RemedyGroup.eventually(() -> assertThat(group.attempt(plan).out()).contains("(3 keys, "));
+    group.server(0).stop();
+    group.set("down-after-milliseconds 3000");
+    group.server(1).start().awaitInfo("role:master");
+    group.server(0).start();
+    Shown finding = group.see(LEFT_ALONE);
+    String node = group.server(kept).address();
+
+    CliResult unconfirmed = group.attempt("failover --keep " + node);
+    assertThat(unconfirmed.status()).isEqualTo(1);
+    assertThat(unconfirmed.out()).contains("stays       " + node, "erased  ", "(3 keys, ");
+    assertThat(unconfirmed.err()).contains("Add --yes");
+    assertThat(group.attempt("failover --dry-run --json --yes --keep " + node).out())
+        .contains("FailoverPlan", "replaced");
+
+    finding.type(finding.command("--keep " + node) + " --yes").awaitEnd();
+    group.awaitHealthy();
+    assertThat(group.server(1 - kept).call("DBSIZE")).contains(keys);
   }
 
   @Ends(

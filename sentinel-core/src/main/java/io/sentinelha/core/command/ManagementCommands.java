@@ -188,9 +188,20 @@ record ManagementCommands(Supplier<SupervisorView> view, EngineGateway engine, P
       submit(call, id -> new Event.ForceFailover(id, name));
     } else if (request.count() == 4 && request.is(3, "coordinated")) {
       submit(call, id -> new Event.HandOver(id, name));
+    } else if (request.count() == 6 && request.is(3, "keep")) {
+      Endpoint node = address(request, 4);
+      submit(call, id -> new Event.KeepCopy(id, name, node));
     } else {
       throw CommandError.of("ERR wrong number of arguments for 'sentinel|failover' command");
     }
+  }
+
+  private static Endpoint address(Args request, int index) {
+    long port = request.integer(index + 1).orElse(0);
+    if (port < 1 || port > HIGHEST_PORT) {
+      throw CommandError.of("ERR Invalid port");
+    }
+    return new Endpoint(request.text(index), (int) port);
   }
 
   void switchover(CommandCall call) {
@@ -200,11 +211,7 @@ record ManagementCommands(Supplier<SupervisorView> view, EngineGateway engine, P
     long timeout = SWITCHOVER_MILLIS;
     int next = 3;
     if (request.count() >= next + 3 && request.is(next, "to")) {
-      long port = request.integer(next + 2).orElse(0);
-      if (port < 1 || port > HIGHEST_PORT) {
-        throw CommandError.of("ERR Invalid port");
-      }
-      to = Optional.of(new Endpoint(request.text(next + 1), (int) port));
+      to = Optional.of(address(request, next + 1));
       next += 3;
     }
     if (request.count() == next + 2 && request.is(next, "timeout")) {

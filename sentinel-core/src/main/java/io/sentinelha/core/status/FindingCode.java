@@ -239,7 +239,7 @@ public enum FindingCode {
   LEFT_ALONE(
       Section.NODE,
       "The supervisors do not make a node a replica, because that would erase data which the master may lack.",
-      "Decide which data to keep, and then make it a replica or remove it."),
+      "Decide which data to keep, and name that node in `sentinel failover --keep`. Remove an unrelated server."),
   SETTING_DRIFT(
       Section.NODE,
       "A replica's settings differ from the master's.",

@@ -44,6 +44,11 @@ public record RemedyCommands(String name, Credentials nodeLogin, Observations ob
         : sentinel(subcommand, member.toString());
   }
 
+  /** Makes a node the master, and erases what only the others have. */
+  public ShellCommand keep(Endpoint node) {
+    return sentinel("failover", "--keep", node.toString());
+  }
+
   /** Changes a setting of this master on all its supervisors. */
   public ShellCommand set(String setting, Object value) {
     return sentinel("set --all", setting, value.toString());

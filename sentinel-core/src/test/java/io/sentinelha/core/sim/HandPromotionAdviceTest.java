@@ -46,8 +46,11 @@ final class HandPromotionAdviceTest {
 
     assertThat(cause.text()).contains(world.data(3).address + " takes writes");
     assertThat(cause.remedy()).startsWith("do not let " + world.data(1).address + " return");
-    assertThat(cause.command()).contains("sentinel failover " + MASTER);
-    world.supervisor(1).ask(id -> new Event.ForceFailover(id, MASTER), reply -> {});
+    assertThat(cause.command())
+        .hasValueSatisfying(line -> assertThat(line).endsWith("--keep " + world.data(3).address));
+    world
+        .supervisor(1)
+        .ask(id -> new Event.KeepCopy(id, MASTER, world.data(3).address), reply -> {});
     world.run(5_000);
     world.data(1).restart();
     world.supervisor(2).restart();
@@ -59,14 +62,14 @@ final class HandPromotionAdviceTest {
   }
 
   @Test
-  void noFailoverIsOfferedThatWouldPromoteAnotherReplica() {
+  void theRemedyNamesThePromotedReplicaAlsoIfAnotherIsFurther() {
     settle();
     world.network.cut(world.data(1), world.data(3));
     world.run(3_000);
 
     Finding cause = promoteByHandInAnOutage();
 
-    assertThat(cause.command()).isEmpty();
-    assertThat(cause.remedy()).contains("REPLICAOF", "to " + world.data(2).address);
+    assertThat(cause.remedy())
+        .contains("only the other nodes have", "--keep " + world.data(3).address);
   }
 }

@@ -1,5 +1,6 @@
 package io.sentinelha.core.sim;
 
+import static io.sentinelha.core.sim.SimulationRun.MASTER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.engine.Electorate;
@@ -26,11 +27,14 @@ final class LeftAloneTest extends StockScenario {
     world.run(30_000);
     assertThat(former.data().contains(1)).isTrue();
     assertThat(former.write(world.newWrite())).isEqualTo(SimulatedDataServer.WriteResult.WAITS);
-    assertThat(status())
-        .contains("left-alone", "REPLICAOF 10.0.0.1 6379", "REPLICAOF 10.0.0.2 6379");
+    assertThat(status()).contains("left-alone", "--keep 10.0.0.1:6379", "--keep 10.0.0.2:6379");
 
     SimulatedDataServer kept = keepsOldData ? former : successor;
-    (keepsOldData ? successor : former).replicaOf(Optional.of(kept.address));
+    if (keepsOldData) {
+      world.supervisor(1).ask(id -> new Event.KeepCopy(id, MASTER, kept.address), reply -> {});
+    } else {
+      former.replicaOf(Optional.of(kept.address));
+    }
     world.run(15_000);
 
     assertThat(world.allAgreeOn(kept)).isTrue();

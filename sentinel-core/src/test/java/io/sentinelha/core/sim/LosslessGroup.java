@@ -10,11 +10,14 @@ import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.StockView;
 import io.sentinelha.core.engine.WriteSafety;
+import io.sentinelha.core.status.HealthReport;
+import io.sentinelha.core.status.report.StatusJson;
 import io.sentinelha.quorum.stock.Obstacle;
 import io.sentinelha.quorum.view.View;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongFunction;
 
 /** Three supervisors and some bundled servers at write-safety lossless, for scripted scenarios. */
 final class LosslessGroup {
@@ -154,6 +157,27 @@ final class LosslessGroup {
   }
 
   /** Sends SENTINEL FAILOVER to supervisor 1. */
+  EngineReply ask(LongFunction<Event> command) {
+    List<EngineReply> replies = new ArrayList<>();
+    world.supervisor(1).ask(command, replies::add);
+    world.runUntil("the supervisor replies", () -> !replies.isEmpty(), 2_000);
+    return replies.getFirst();
+  }
+
+  void keep(SimulatedDataServer server) {
+    assertThat(ask(id -> new Event.KeepCopy(id, MASTER, server.address))).isEqualTo(EngineReply.OK);
+  }
+
+  void pauseFailovers() {
+    ask(id -> new Event.PauseFailovers(id, MASTER, 600_000, 0, 0, ""));
+    world.run(3_000);
+  }
+
+  String status() {
+    SimulatedSupervisor supervisor = world.supervisor(1);
+    return StatusJson.of(HealthReport.of(supervisor.view(), supervisor.localNow()), "", 0);
+  }
+
   void forceFailover() {
     world.supervisor(1).ask(id -> new Event.ForceFailover(id, MASTER), reply -> {});
   }

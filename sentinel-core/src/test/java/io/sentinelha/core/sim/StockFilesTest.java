@@ -104,7 +104,7 @@ final class StockFilesTest {
     world.servers().forEach(SimulatedHost::restart);
     group.writes.assertNoneIsAcknowledgedFor(5_000);
 
-    group.forceFailover();
+    group.keep(second);
     group.writes.assertAllSurvive();
   }
 
@@ -133,9 +133,9 @@ final class StockFilesTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void anOperatorRulesOutAStaleCopyByItsPriority(boolean hasKeptRunning) {
+  void aForcedFailoverDoesNotGuessBetweenCopies(boolean hasKeptRunning) {
     onlySecondHasTheLastWrite(hasKeptRunning);
-    assertThat(group.stock().outage().orElseThrow().keptByForce()).contains(third.address);
+    assertThat(group.stock().outage().orElseThrow().keptByForce()).isEmpty();
 
     assertThat(
             WhatIf.of(world.supervisor(1).view(), MASTER, world.scheduler.now())
@@ -144,10 +144,10 @@ final class StockFilesTest {
         .extracting(Forecast.ReplicaForecast::reason)
         .containsOnly("not shown to have every acknowledged write");
 
-    third.setPriority(0);
-    world.run(11_000);
-    assertThat(group.stock().outage().orElseThrow().keptByForce()).contains(second.address);
     group.forceFailover();
+    group.writes.assertNoneIsAcknowledgedFor(11_000);
+    group.writes.assertAllAreOn(second);
+    group.keep(second);
 
     group.writes.assertAllSurvive();
     assertThat(group.events()).doesNotContain("+slave-copies");
@@ -164,13 +164,20 @@ final class StockFilesTest {
     group.writes.assertNoneIsAcknowledgedFor(11_000);
 
     group.forceFailover();
+    group.writes.assertNoneIsAcknowledgedFor(5_000);
+    group.writes.assertAllAreOn(third);
+
+    // With one copy left, there is nothing to choose.
+    third.kill();
+    world.run(3_000);
+    group.forceFailover();
     group.awaitEvent("+slave-copies");
     world.run(10_000);
-    // The file of the other replica still cannot be compared.
-    group.forceFailover();
-    world.runUntil("the master has its role again", first::isMaster, 30_000);
+    group.writes.assertAllAreOn(second);
 
-    group.writes.assertAllAreOn(first);
+    group.keep(second);
+    group.writes.writeUntilAcknowledged(second);
+    group.writes.assertAllAreOn(second);
   }
 
   /** The third has more keys, the second has restarted, and the first has lost its disk. */
@@ -238,7 +245,7 @@ final class StockFilesTest {
     world.supervisors().forEach(SimulatedHost::restart);
     group.writes.assertNoneIsAcknowledgedFor(10_000);
 
-    group.forceFailover();
+    group.keep(second);
 
     group.writes.assertAllSurvive();
   }

@@ -162,7 +162,7 @@ final class StockRestartTest {
     restart(second, StartupData.OLD);
     assertWaits();
 
-    group.forceFailover();
+    group.keep(third);
     group.writes.assertAllSurvive();
   }
 

@@ -73,7 +73,8 @@ public sealed interface Event
         Event.RestoreGroup,
         Event.BarriersClosed,
         Event.ProxyCounts,
-        Event.EvictionPolicySet {
+        Event.EvictionPolicySet,
+        Event.KeepCopy {
 
   /** The state is loaded and the listener is open. */
   record Started() implements Event {}
@@ -293,6 +294,9 @@ public sealed interface Event
   record Reset(long requestId, List<String> names) implements Event {}
 
   record ForceFailover(long requestId, String name) implements Event {}
+
+  /** A forced failover after which this node is the master, and all others copy its data. */
+  record KeepCopy(long requestId, String name, Endpoint node) implements Event {}
 
   /** A forced failover that first pauses writes, and is aborted if it would lose any. */
   record HandOver(long requestId, String name) implements Event {}

@@ -32,11 +32,13 @@ public record StockView(
    * @param needsOperator whether no answer of any server would end it
    * @param servers those that the obstacle is about
    * @param keptByForce the server whose data a forced failover would go on from
+   * @param unordered the servers among which an operator must choose, if there is no such server
    */
   public record Wait(
       Obstacle obstacle,
       boolean needsOperator,
       List<Endpoint> servers,
       Optional<Endpoint> keptByForce,
+      List<Endpoint> unordered,
       String text) {}
 }

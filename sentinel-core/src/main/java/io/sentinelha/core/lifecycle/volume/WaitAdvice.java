@@ -64,7 +64,7 @@ record WaitAdvice(String masterName, VolumeReport asker, VolumeRanking ranking) 
       return takeOver(asker.pod().toString()) + ", and the same for each other waiting pod";
     }
     String failover =
-        ". When the pods have started their servers, run 'sentinel failover %s' in a supervisor's pod"
+        ". When the pods have started their servers, run 'sentinel failover %s' in a supervisor's pod. If it asks which copy to keep, name the pod that you chose"
             .formatted(masterName);
     return takeOver(suggested()) + (asker.server() == Server.LOSSLESS ? failover : "");
   }

@@ -316,14 +316,15 @@ record FailoverObstacles(
       remedy = "end the pause";
     } else if (!master.node().isDown()) {
       return FindingCode.PAUSED.warning(text, "wait");
-    } else if (restraint.isProtective() && cannotRankReplicas()) {
+    } else if (restraint.isProtective() && !UnorderedCopies.of(master).isEmpty()) {
       return FindingCode.PAUSED.warning(
           text,
-          Remedy.of(
-                  "choose a replica as in the manual's when-something-breaks.md. They have loaded"
-                      + " append-only files, which cannot be compared, so the one with less data may be promoted."
-                      + " To stop that, first run")
-              .withCommand(commands.sentinel("pause", "--for", "1h")));
+          UnorderedCopies.withChoices(
+              Remedy.of(
+                  "start the master with its data, or compare the replicas' data as in the manual's"
+                      + " when-something-breaks.md, because nothing shows which has the last writes"),
+              UnorderedCopies.of(master),
+              commands));
     } else if (kind == RestraintKind.REPLICAS_RECEIVE_WRITES) {
       remedy =
           "repair the network between the supervisors and the master. To fail over now and lose those writes";
@@ -345,15 +346,6 @@ record FailoverObstacles(
     }
     return (restraint.isProtective() ? "postponed for at most another " : "blocked for another ")
         + RoughDuration.of(restraint.until() - facts.now());
-  }
-
-  /** A replica that has loaded an append-only file reports the offset 1, whatever it holds. */
-  private boolean cannotRankReplicas() {
-    return master.replicas().stream()
-            .filter(r -> !r.isDown() && r.priority() > 0)
-            .filter(r -> r.keys().orElse(0) > 0 && r.offset() <= 1)
-            .count()
-        > 1;
   }
 
   private static String listed(Stream<String> reasons) {

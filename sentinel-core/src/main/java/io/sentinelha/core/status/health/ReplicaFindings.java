@@ -156,6 +156,16 @@ final class ReplicaFindings {
       return FindingCode.REPLICA_DOWN.warning(
           text, "start it, so that it can replace the master " + KEEP_DAMAGED_FILES);
     }
+    if (facts.master().leftAlone().getOrDefault(at, LeftAlone.UNRELATED) != LeftAlone.UNRELATED) {
+      return FindingCode.REPLICA_DOWN.warning(
+          text,
+          Remedy.of(
+                  "start it with its data files. It may have writes that the master lacks, so it"
+                      + " is not erased. To give up those writes: ")
+              .then(facts.commands().keep(facts.master().address()))
+              .then(". If it is gone for good")
+              .withLastResort(remove(facts, replica)));
+    }
     return FindingCode.REPLICA_DOWN.warning(
         text,
         Remedy.of(
@@ -180,12 +190,10 @@ final class ReplicaFindings {
       return FindingCode.LEFT_ALONE.warning(
           text,
           Remedy.of(
-                  "keep it running, and write nothing to it. To make the node with the most data the head: ")
-              .then(facts.commands().sentinel("failover")));
+                  "keep it running, and write nothing to it. To make it the head, and erase the other copies")
+              .withLastResort(facts.commands().keep(at)));
     }
     Optional<String> loopback = loopbackAdvice(at, master);
-    Remedy discard =
-        Remedy.of("to erase its data and make it a replica: ").then(replicaOf(facts, at, master));
     Finding.Severity severity = Finding.Severity.WARNING;
     if (SecondMasters.includes(facts.confirmations(), replica)) {
       severity = Finding.Severity.CRITICAL;
@@ -194,17 +202,21 @@ final class ReplicaFindings {
     if (loopback.isPresent()) {
       return FindingCode.LEFT_ALONE.of(severity, text, loopback.get());
     }
-    return reason == LeftAlone.UNRELATED
-        ? FindingCode.LEFT_ALONE.warning(
-            text,
-            discard.then(". To take it out of the group").withLastResort(remove(facts, replica)))
-        : FindingCode.LEFT_ALONE
-            .warning(
-                text,
-                discard
-                    .then(". To make it the master, and erase the present master's data")
-                    .withLastResort(replicaOf(facts, master, at)))
-            .withSeverity(severity);
+    if (reason == LeftAlone.UNRELATED) {
+      // No supervisor erases such a server, not even on an operator's word.
+      return FindingCode.LEFT_ALONE.warning(
+          text,
+          Remedy.of("to erase its data and make it a replica: ")
+              .then(replicaOf(facts, at, master))
+              .then(". To take it out of the group")
+              .withLastResort(remove(facts, replica)));
+    }
+    Remedy remedy =
+        Remedy.of("to keep the master's data, and erase that of " + at + ": ")
+            .then(facts.commands().keep(master))
+            .then(". To make " + at + " the master, and erase the present master's data")
+            .withLastResort(facts.commands().keep(at));
+    return FindingCode.LEFT_ALONE.warning(text, remedy).withSeverity(severity);
   }
 
   private static String keys(NodeView node) {

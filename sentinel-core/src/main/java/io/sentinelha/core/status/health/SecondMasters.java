@@ -3,15 +3,12 @@ package io.sentinelha.core.status.health;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.LeftAlone;
-import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.core.status.Finding;
 import io.sentinelha.core.status.FindingCode;
 import io.sentinelha.core.status.Remedy;
-import io.sentinelha.core.status.ShellCommand;
 import io.sentinelha.core.whatif.Confirmations;
-import java.util.List;
 import java.util.Optional;
 
 /** Finds the nodes that take writes besides the master, and says how to keep those writes. */
@@ -88,43 +85,14 @@ public final class SecondMasters {
         "master %s is DOWN, and %s takes writes in its place without the supervisors having promoted it"
             .formatted(master, at);
     String remedy =
-        "do not let %s return yet: %s would become its replica and lose those writes. To keep them, and give up any that only the old master has, "
+        "do not let %s return yet: %s would become its replica and lose those writes. To keep them, and give up any that only the other nodes have, "
             .formatted(master, at);
-    List<String> ahead = aheadOf(facts.master(), promoted);
-    // Redis Sentinel does not prefer a replica that was promoted.
-    if (!canForce
-        || facts.observed().isRedisSentinel()
-        || !facts.master().eligibilityOf(promoted).canBeForced()) {
+    if (!canForce || facts.observed().isRedisSentinel()) {
       return FindingCode.OUTAGE.critical(
           text, remedy + "remove the master from every supervisor, and monitor " + at + " instead");
     }
-    ShellCommand failover = facts.commands().sentinel("failover");
-    return ahead.isEmpty()
-        ? FindingCode.OUTAGE.critical(
-            text, Remedy.of(remedy + "make it the group's master").withCommand(failover))
-        : FindingCode.OUTAGE.critical(
-            text,
-            Remedy.of(
-                    remedy
-                        + "send 'REPLICAOF %s %s' to %s, which discards the writes that only those have. When 'sentinel replicas' shows that, run: "
-                            .formatted(at.host(), at.port(), String.join(" and ", ahead)))
-                .then(failover));
-  }
-
-  /** The nodes that a failover could prefer to the promoted one. */
-  private static List<String> aheadOf(PrimaryView master, NodeView promoted) {
-    History own = promoted.history().orElseThrow();
-    return master.replicas().stream()
-        .filter(node -> !node.isDown() && !node.address().equals(promoted.address()))
-        .filter(node ->
-            node.history()
-                .filter(other ->
-                    node.reportedRole() == Role.PRIMARY
-                        ? other.previousId().equals(own.previousId())
-                        : other.id().equals(own.previousId()) && node.offset() >= own.forkedAt())
-                .isPresent())
-        .filter(node -> !node.follows().equals(Optional.of(promoted.address())))
-        .map(node -> node.address().toString())
-        .toList();
+    return FindingCode.OUTAGE.critical(
+        text,
+        Remedy.of(remedy + "make it the group's master").withLastResort(facts.commands().keep(at)));
   }
 }

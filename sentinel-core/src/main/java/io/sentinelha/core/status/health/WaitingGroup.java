@@ -8,6 +8,7 @@ import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.status.Finding;
 import io.sentinelha.core.status.FindingCode;
 import io.sentinelha.core.status.Remedy;
+import io.sentinelha.quorum.stock.Obstacle;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -44,32 +45,35 @@ final class WaitingGroup {
         wait.keptByForce()
             .map(server -> "To keep the data of " + server + " now, erase the other copies, and ")
             .orElse("To promote a server now, and ");
-    String force = now + "perhaps lose acknowledged writes";
-    String text =
+    String lossless =
         switch (wait.obstacle()) {
           case SERVER_MISSING ->
-              "start or reconnect %s with %s data, which loses nothing. %slose the acknowledged writes that are left only on %s"
-                  .formatted(servers, wait.servers().size() == 1 ? "its" : "their", now, servers);
+              "start or reconnect %s with %s data, which loses nothing"
+                  .formatted(servers, wait.servers().size() == 1 ? "its" : "their");
           case FILE_REWRITE ->
               "wait for the rewrite, which loses nothing; if it fails, free disk space on "
-                  + servers
-                  + ". "
-                  + force;
-          case SERVERS_UNKNOWN ->
-              "start a supervisor that knows the group, which loses nothing. " + force;
+                  + servers;
+          case SERVERS_UNKNOWN -> "start a supervisor that knows the group, which loses nothing";
           case NONE_ELIGIBLE ->
-              "raise a replica-priority above 0, or change the zone-policy, which loses nothing. "
-                  + force;
+              "raise a replica-priority above 0, or change the zone-policy, which loses nothing";
           case LAST_MASTER_UNKNOWN ->
-              "start the supervisors that have kept their state, which loses nothing. " + force;
+              "start the supervisors that have kept their state, which loses nothing";
           case WRITES_SKIPPED ->
-              "if the master has kept running, reconnect it, which loses nothing. " + force;
-          case COPIES_UNORDERED ->
-              "copy the data directories of "
-                  + servers
-                  + ". Then compare their data: see 'Choose a server' in the manual's lossless-redis.md. Without that, the choice is only a guess. "
-                  + force;
+              "if the master has kept running, reconnect it, which loses nothing";
+          case COPIES_UNORDERED -> "copy the data directories of " + servers;
         };
-    return Remedy.of(text).withLastResort(facts.commands().sentinel("failover"));
+    if (!wait.unordered().isEmpty()) {
+      String compare =
+          (wait.obstacle() == Obstacle.COPIES_UNORDERED ? ". Then" : ". Otherwise")
+              + " compare the servers' data, as in 'Choose a server' in the manual's lossless-redis.md";
+      return UnorderedCopies.withChoices(
+          Remedy.of(lossless + compare), wait.unordered(), facts.commands());
+    }
+    String loss =
+        wait.obstacle() == Obstacle.SERVER_MISSING
+            ? "lose the acknowledged writes that are left only on " + servers
+            : "perhaps lose acknowledged writes";
+    return Remedy.of(lossless + ". " + now + loss)
+        .withLastResort(facts.commands().sentinel("failover"));
   }
 }

@@ -3,7 +3,10 @@ package io.sentinelha.core.status.report;
 import io.sentinelha.core.engine.AcceptedDifferences;
 import io.sentinelha.core.engine.Account;
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.History;
+import io.sentinelha.core.engine.LeftAlone;
 import io.sentinelha.core.engine.ProxyState;
+import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.StandbyView;
 import io.sentinelha.core.engine.StockView;
 import io.sentinelha.core.engine.SupervisorView;
@@ -20,6 +23,7 @@ import io.sentinelha.core.status.LosslessState;
 import io.sentinelha.core.status.ProxyHealth;
 import io.sentinelha.core.status.health.RoleChecks;
 import io.sentinelha.core.status.health.SecondMasters;
+import io.sentinelha.core.status.health.UnorderedCopies;
 import io.sentinelha.core.whatif.Confirmations;
 import io.sentinelha.core.whatif.StopVerdict;
 import io.sentinelha.quorum.standby.LinkStatus;
@@ -103,6 +107,8 @@ public record StatusJson(
         .put("rank", verdict.rank())
         .put("cause", verdict.cause().map(Finding::code).orElse(null));
     master.stock().ifPresent(stock -> replicaSet(json.putObject("replicaSet"), stock));
+    ArrayNode unordered = json.putArray("unorderedCopies");
+    UnorderedCopies.of(master).forEach(copy -> unordered.add(copy.toString()));
     findings(json, verdict.findings(), order);
     nodes(json.putArray("nodes"), master);
     ArrayNode peers = json.putArray("supervisors");
@@ -168,6 +174,8 @@ public record StatusJson(
       boolean isMaster = node.address().equals(master.address());
       boolean isWaiting = group.awaitsSource(node) && !group.lacksAllData(node);
       String linked = isMaster || isWaiting || RoleChecks.follows(master, node) ? "ok" : "unlinked";
+      // A server that has loaded an append-only file makes up an ID, and starts at 0 or 1.
+      Optional<History> position = node.history().filter(own -> own.offset() > 1);
       StopVerdict stop = StopVerdict.of(view, group, node);
       json.addObject()
           .put("address", node.address().toString())
@@ -179,10 +187,22 @@ public record StatusJson(
           .put("lagBytes", lags.get(node.address()))
           .put("priority", node.priority())
           .put("secondMaster", SecondMasters.includes(group, node))
+          .put("unrelated", master.leftAlone().get(node.address()) == LeftAlone.UNRELATED)
+          .put("follows", follows(node))
+          .put("keys", node.keys().isPresent() ? Long.valueOf(node.keys().getAsLong()) : null)
+          .put("replicationId", position.map(History::id).orElse(null))
+          .put("offset", position.map(History::offset).orElse(null))
           .put("canStop", stop.answer().wireName())
           .put("canStopReason", stop.reason())
           .put("reportAgeMillis", age(node.infoAt()));
     }
+  }
+
+  private static @Nullable String follows(NodeView node) {
+    return node.follows()
+        .filter(at -> node.reportedRole() == Role.REPLICA && at.isReachable())
+        .map(Endpoint::toString)
+        .orElse(null);
   }
 
   /** The links of other groups that replicate from this one. */

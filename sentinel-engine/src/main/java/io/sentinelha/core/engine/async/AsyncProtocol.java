@@ -2,6 +2,7 @@ package io.sentinelha.core.engine.async;
 
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.failover.EpochTie;
+import io.sentinelha.core.engine.failover.KeptNode;
 import io.sentinelha.core.engine.failover.ReplicaOfProtocol;
 import io.sentinelha.core.engine.model.Failover.AwaitingPromotion;
 import io.sentinelha.core.engine.model.FailoverReason;
@@ -33,6 +34,14 @@ public final class AsyncProtocol extends ReplicaOfProtocol {
   @Override
   public SelectionStrategy strategy() {
     return new AsyncSelectionStrategy(ctx, master);
+  }
+
+  @Override
+  public void promotionConfirmed(AwaitingPromotion stage) {
+    if (stage.chosen() == master.node()) {
+      master.node().beingPromoted(false);
+      new KeptNode(ctx, master).attachOthers();
+    }
   }
 
   /**

@@ -9,6 +9,7 @@ import io.sentinelha.core.engine.failover.Assessor;
 import io.sentinelha.core.engine.failover.DemotedMaster;
 import io.sentinelha.core.engine.failover.FailoverAbort;
 import io.sentinelha.core.engine.failover.FailoverDelay;
+import io.sentinelha.core.engine.failover.KeptNode;
 import io.sentinelha.core.engine.failover.MasterReelection;
 import io.sentinelha.core.engine.failover.ReplicaData;
 import io.sentinelha.core.engine.failover.ReplicaPromotion;
@@ -49,6 +50,18 @@ final class AsyncSelectionStrategy implements SelectionStrategy {
   @Override
   public void switchTo(Selecting stage, DataNode target) {
     new ReplicaPromotion(ctx, master).begin(stage, target);
+  }
+
+  /** A master that has its role needs no command, which would disconnect its clients. */
+  @Override
+  public void promoteKept(Selecting stage, DataNode kept) {
+    new KeptNode(ctx, master).record(kept);
+    if (kept == master.node() && kept.countsAsMaster()) {
+      new MasterReelection(ctx, master).won(stage);
+      new KeptNode(ctx, master).attachOthers();
+    } else {
+      new ReplicaPromotion(ctx, master).begin(stage, kept);
+    }
   }
 
   @Override

@@ -40,6 +40,11 @@ record BundledSelectionStrategy(EngineContext ctx, MonitoredMaster master)
   }
 
   @Override
+  public void promoteKept(Selecting stage, DataNode kept) {
+    askForPromises(stage, Optional.of(kept));
+  }
+
+  @Override
   public void keep(Selecting stage) {
     askForPromises(
         stage, Optional.of(master.node()).filter(node -> node.role.reported == Role.PRIMARY));

@@ -75,6 +75,7 @@ final class PromiseRound {
     // If a quorum needs it, it is asked: the others refuse its stream once they have promised.
     boolean withoutMaster =
         stage.planned().isEmpty()
+            && !stage.wanted().equals(Optional.of(master.node()))
             && master.isIsolated()
             && ServerViews.hasQuorumAmong(master, node -> node != master.node());
     this.servers =
@@ -116,13 +117,35 @@ final class PromiseRound {
       return;
     }
     // If every member was replaced by an empty server, there is a quorum but no server may lead.
-    boolean hasMember = servers.stream().filter(this::hasPromised).anyMatch(this::isEligible);
+    boolean hasMember =
+        servers.stream()
+            .filter(node -> !isNamed() || isWanted(node))
+            .filter(this::hasPromised)
+            .anyMatch(this::isEligible);
     Optional<Witnesses> shortfall = Optional.empty();
     if (mayLoseWrites() && (lacking.isPresent() || !hasMember)) {
       shortfall = Optional.of(witnesses(lacking.orElse(change.nextView().newestSet())));
       change = change.forced();
     }
-    choose(candidates(), shortfall);
+    if (isNamed()) {
+      leadWithKept(stage.wanted().orElseThrow(), shortfall);
+    } else {
+      choose(candidates(), shortfall);
+    }
+  }
+
+  /** Whether an operator has named the server to keep. */
+  private boolean isNamed() {
+    return stage.reason().keep().isPresent();
+  }
+
+  /** It copies nothing first, because that could replace the data that it was named for. */
+  private void leadWithKept(DataNode kept, Optional<Witnesses> lacking) {
+    if (hasPromised(kept) && isEligible(kept)) {
+      lead(kept, lacking);
+    } else {
+      abort(ctx.announced(kept.address) + " has not promised to join the new view: see its log");
+    }
   }
 
   private boolean isEligible(DataNode node) {

@@ -40,6 +40,7 @@ public record MasterDrain(EngineContext ctx, MonitoredMaster master) {
         master.advance(stage.toSelecting(ctx.now));
       }
     } else if (master.mode.followsSource()
+        || new KeptNode(ctx, master).of(stage).filter(kept -> !kept.isReplicaOfMaster()).isPresent()
         || (!stage.reason().mustCatchUp() && !isWorthPausing())) {
       master.advance(stage.toSelecting(ctx.now));
     } else if (master.protocol().mayInterruptMaster(stage, stage.began())
@@ -132,7 +133,8 @@ public record MasterDrain(EngineContext ctx, MonitoredMaster master) {
         isLate
             && !stage.reason().mustCatchUp()
             && (!isProtected || eligibleReplicas().anyMatch(r -> hasCaughtUp(r, stage)));
-    Optional<DataNode> target = new Assessor(ctx, master).switchoverTarget();
+    Optional<DataNode> target =
+        new KeptNode(ctx, master).of(stage).or(new Assessor(ctx, master)::switchoverTarget);
     if (isPaused && (mayGoOn || target.filter(r -> hasCaughtUp(r, stage)).isPresent())) {
       master.advance(stage.toSelecting(ctx.now));
       new WritePause(ctx, master).send(false);

@@ -121,10 +121,11 @@ public record ReplicaPromotion(EngineContext ctx, MonitoredMaster master) {
   /** The replica rejected both forms of the command, so abort at once if another is eligible. */
   private void tryAnother(DataNode refusing) {
     refusing.task.refusedPromotion = true;
-    if (Assessor.assess(ctx, master)
-        .best()
-        .filter(next -> !next.task.refusedPromotion)
-        .isPresent()) {
+    if (master.activeFailover().flatMap(own -> own.reason().keep()).isPresent()
+        || Assessor.assess(ctx, master)
+            .best()
+            .filter(next -> !next.task.refusedPromotion)
+            .isPresent()) {
       giveUp("the chosen replica refuses to be promoted");
       master.scheduleEvaluation();
     }
@@ -154,8 +155,11 @@ public record ReplicaPromotion(EngineContext ctx, MonitoredMaster master) {
 
   /** Whether the chosen replica went down or has timed out. */
   private boolean isLost(DataNode chosen, long since) {
-    if (chosen == master.node() && chosen.isFenced() && chosen.link.isOpen() && master.answers()) {
-      return isLate(since); // It is marked as down only because it has no role.
+    if (chosen == master.node()
+        && chosen.info().isReplica()
+        && chosen.link.isOpen()
+        && master.answers()) {
+      return isLate(since); // It is marked as down only because of its role.
     }
     return isLate(since) || (chosen.isDown() && chosen.link.isSilent());
   }

@@ -198,7 +198,7 @@ public record ReplicaReconfiguration(EngineContext ctx, MonitoredMaster master) 
   private boolean isToFollow(DataNode replica, Reconfiguring stage) {
     return replica != stage.promoted()
         && !replica.isAliasOf(stage.promoted())
-        && !master.isDetached(replica)
+        && (!master.isDetached(replica) || stage.reason().keep().isPresent())
         && new RoleCommands(ctx, master).maySync(replica, stage.promoted());
   }
 

@@ -18,6 +18,8 @@ record SelectionStage(EngineContext ctx, MonitoredMaster master) {
       }
     } else if (stage.switchover().isPresent()) {
       switchOver(stage);
+    } else if (stage.reason().keep().isPresent()) {
+      new KeptNode(ctx, master).select(stage, stage.reason().keep().get());
     } else if (stage.forced() || master.isObjectivelyDown()) {
       master.protocol().strategy().replace(stage);
     } else {

@@ -104,14 +104,14 @@ record FailoverCommands(EngineContext ctx, MonitoredMaster master) {
   }
 
   private boolean needsNewReplies(Event command) {
-    boolean mustPause = !(command instanceof Event.ForceFailover);
+    boolean mustPause = command instanceof Event.HandOver || command instanceof Event.Switchover;
     return lacksReplica(command) || (mustPause && master.node().link.isReconnecting());
   }
 
   private boolean lacksReplica(Event command) {
     return command instanceof Event.Switchover request
         ? new Switchover(ctx, master).lacksReplica(request)
-        : new ForcedFailover(ctx, master).lacksReplica();
+        : new ForcedFailover(ctx, master).obstacle(command).isPresent();
   }
 
   private void begin(long requestId, Event command) {
@@ -121,7 +121,7 @@ record FailoverCommands(EngineContext ctx, MonitoredMaster master) {
     } else if (command instanceof Event.Switchover request) {
       new Switchover(ctx, master).begin(request);
     } else {
-      new ForcedFailover(ctx, master).begin(requestId, command instanceof Event.HandOver);
+      new ForcedFailover(ctx, master).begin(requestId, command);
     }
   }
 }

@@ -50,6 +50,7 @@ record OperatorCommands(EngineContext ctx, MasterRegistry registry) {
       case Event.Set e -> set(e);
       case Event.Reset e -> reset(e);
       case Event.ForceFailover e -> failOver(e.requestId(), e.name(), e);
+      case Event.KeepCopy e -> failOver(e.requestId(), e.name(), e);
       case Event.HandOver e -> failOver(e.requestId(), e.name(), e);
       case Event.Switchover e -> failOver(e.requestId(), e.name(), e);
       case Event.PauseFailovers e ->

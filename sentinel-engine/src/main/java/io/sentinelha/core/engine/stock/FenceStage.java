@@ -18,7 +18,7 @@ import io.sentinelha.core.engine.model.ServerFence;
 import io.sentinelha.quorum.stock.Commit;
 import io.sentinelha.quorum.stock.Decision;
 import io.sentinelha.quorum.stock.Facts;
-import io.sentinelha.quorum.stock.LikeliestCopy;
+import io.sentinelha.quorum.stock.FurthestCopy;
 import io.sentinelha.quorum.stock.Server;
 import io.sentinelha.quorum.stock.Successor;
 import java.util.List;
@@ -39,7 +39,9 @@ record FenceStage(EngineContext ctx, MonitoredMaster master) {
   }
 
   void run(FencingServers stage) {
-    if (stage.target().isPresent()) {
+    if (stage.reason().keep().isPresent()) {
+      promoteKept(stage, stage.target().orElseThrow());
+    } else if (stage.target().isPresent()) {
       replaceWorkingMaster(stage, stage.target().get());
     } else if (stage.forced() || master.isObjectivelyDown()) {
       endOutage(stage);
@@ -81,17 +83,40 @@ record FenceStage(EngineContext ctx, MonitoredMaster master) {
 
   /** A server that may not be the master still passes on what it provably has beyond the next. */
   private void force(FencingServers stage, Facts facts) {
-    Optional<Server> likeliest = new LikeliestCopy(facts).find();
+    Optional<Server> furthest = new FurthestCopy(facts).find();
     Optional<String> target =
         facts.eligible().stream().filter(name -> facts.fenced(name).isPresent()).findFirst();
-    if (likeliest.isEmpty() || target.isEmpty()) {
+    if (target.isEmpty()) {
       new FailoverAbort(ctx, master)
           .abort(EventName.ABORT_NO_GOOD_SLAVE, "no replica is eligible for promotion");
-    } else if (facts.eligible().contains(likeliest.get().address())) {
-      promoteUnproven(stage, facts, facts().node(likeliest.get().address()));
+    } else if (furthest.isEmpty()) {
+      new FailoverAbort(ctx, master)
+          .abortAsUnsafe(new Verdicts(ctx, master).unordered(facts).orElseThrow());
+    } else if (facts.eligible().contains(furthest.get().address())) {
+      promoteUnproven(stage, facts, facts().node(furthest.get().address()));
     } else {
       new CopyStep(ctx, master)
-          .start(stage, facts().node(likeliest.get().address()), facts().node(target.get()));
+          .start(stage, facts().node(furthest.get().address()), facts().node(target.get()));
+    }
+  }
+
+  /** The kept server needs no proof, but the others must stop confirming writes as usual. */
+  private void promoteKept(FencingServers stage, DataNode kept) {
+    List<DataNode> servers = fences().answering();
+    servers.forEach(fences()::fence);
+    if (!hasReports(stage) || (servers.stream().anyMatch(fences()::isAwaited) && !isLate(stage))) {
+      return;
+    }
+    Facts facts = facts().of(fences().confirmed(), List.of(kept));
+    if (!fences().confirmed().contains(kept)) {
+      new FailoverAbort(ctx, master)
+          .abort(
+              EventName.ABORT_NO_GOOD_SLAVE,
+              ctx.announced(kept.address) + " has not confirmed that it is fenced: see its log");
+    } else if (new Successor(facts).decide() instanceof Decision.Promote promote) {
+      promote(stage, facts, promote);
+    } else {
+      promoteUnproven(stage, facts, kept);
     }
   }
 

@@ -12,8 +12,10 @@ import io.sentinelha.core.engine.model.Failover.FencingServers;
 import io.sentinelha.core.engine.model.LastInfo;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.RetryBackoff;
+import io.sentinelha.core.engine.model.ServerFence;
 import io.sentinelha.quorum.stock.Commit;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Keeps a working master in a new epoch, to attach servers to it or to change the replica set. Only
@@ -48,6 +50,15 @@ record Reelection(EngineContext ctx, MonitoredMaster master) {
     }
   }
 
+  /** Whether the attempt keeps a master that works, as it may on an operator's word. */
+  boolean isFor(FencingServers stage) {
+    return stage.isReelection()
+        || (stage.reason().keep().equals(Optional.of(master.node().address))
+            && !master.isDown()
+            && master.node().countsAsMaster()
+            && master.node().fence.step() == ServerFence.Step.NONE);
+  }
+
   /** The elected leader fences the servers that name another master, and then commits. */
   void run(FencingServers stage) {
     DataNode node = master.node();
@@ -62,7 +73,10 @@ record Reelection(EngineContext ctx, MonitoredMaster master) {
     if (!fenceStage.hasReports(stage)) {
       return;
     }
-    boolean isCertain = master.replicas().isEmpty() || new PeerReports(master).isCertain();
+    boolean isCertain =
+        stage.reason().keep().isPresent()
+            || master.replicas().isEmpty()
+            || new PeerReports(master).isCertain();
     boolean isRead = node.infoNotBefore() > stage.since() && node.link.isOpen();
     if (Commit.mayKeepMaster(isCertain, isRead && node.countsAsMaster())) {
       Fences fences = new Fences(ctx, master);

@@ -127,7 +127,8 @@ public record StockListener(EngineContext ctx, MonitoredMaster master) implement
       // The attempt began before any server had answered. Their protocol would not undo a fence.
       new FailoverAbort(ctx, master)
           .abort(EventName.ABORT_NOT_ELECTED, "the servers have turned out to be bundled servers");
-    } else if (stage instanceof Failover.FencingServers fencing && fencing.isReelection()) {
+    } else if (stage instanceof Failover.FencingServers fencing
+        && new Reelection(ctx, master).isFor(fencing)) {
       new Reelection(ctx, master).run(fencing);
     } else if (stage instanceof Failover.FencingServers fencing) {
       new FenceStage(ctx, master).run(fencing);

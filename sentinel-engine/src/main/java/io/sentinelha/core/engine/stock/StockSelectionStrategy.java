@@ -40,10 +40,25 @@ record StockSelectionStrategy(EngineContext ctx, MonitoredMaster master)
   }
 
   @Override
+  public Optional<String> whyForceWouldGuess() {
+    return isMasterWorking()
+        ? Optional.empty()
+        : new Verdicts(ctx, master).unordered(new Forecast(ctx, master).facts());
+  }
+
+  private boolean isMasterWorking() {
+    return !master.isDown() && !master.node().isFenced();
+  }
+
+  @Override
+  public void promoteKept(Selecting stage, DataNode kept) {
+    fenceStage().begin(stage, Optional.of(kept));
+  }
+
+  @Override
   public void replace(Selecting stage) {
-    boolean isWorking = !master.isDown() && !master.node().isFenced();
     Optional<DataNode> best = Assessor.assess(ctx, master).best();
-    if (!master.replicas().isEmpty() && !(stage.forced() && isWorking)) {
+    if (!master.replicas().isEmpty() && !(stage.forced() && isMasterWorking())) {
       fenceStage().begin(stage, Optional.empty());
     } else if (best.isPresent() && stage.reason().mustCatchUp()) {
       switchTo(stage, best.get());

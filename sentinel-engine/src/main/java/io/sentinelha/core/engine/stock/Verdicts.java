@@ -12,7 +12,7 @@ import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.SelectionContext;
 import io.sentinelha.quorum.stock.Decision;
 import io.sentinelha.quorum.stock.Facts;
-import io.sentinelha.quorum.stock.LikeliestCopy;
+import io.sentinelha.quorum.stock.FurthestCopy;
 import io.sentinelha.quorum.stock.Obstacle;
 import io.sentinelha.quorum.stock.Proof;
 import io.sentinelha.quorum.stock.Proofs;
@@ -46,7 +46,7 @@ record Verdicts(EngineContext ctx, MonitoredMaster master) {
         String why =
             usual.judgement() == Judgement.CHOSEN
                 ? usual.reason()
-                : proof.map(Proof::text).orElse("it is likely to have the most");
+                : proof.map(Proof::text).orElse("an operator has forced the failover");
         verdicts.add(0, new Verdict(usual.replica(), Judgement.CHOSEN, why));
       } else if (usual.judgement() == Judgement.EXCLUDED) {
         verdicts.add(usual);
@@ -106,9 +106,25 @@ record Verdicts(EngineContext ctx, MonitoredMaster master) {
                   + " has the last acknowledged writes";
         };
     Optional<Endpoint> kept =
-        addresses(new LikeliestCopy(facts).find().stream().map(Server::address).toList()).stream()
+        addresses(new FurthestCopy(facts).find().stream().map(Server::address).toList()).stream()
             .findFirst();
-    return new StockView.Wait(obstacle, needsOperator, addresses(servers), kept, text);
+    return new StockView.Wait(
+        obstacle,
+        needsOperator,
+        addresses(servers),
+        kept,
+        addresses(new FurthestCopy(facts).unordered()),
+        text);
+  }
+
+  /** Present if a forced failover must name the copy to keep. */
+  Optional<String> unordered(Facts facts) {
+    return Optional.of(new FurthestCopy(facts).unordered())
+        .filter(servers -> !servers.isEmpty())
+        .map(servers ->
+            ("Nothing shows whether %s has the last acknowledged writes. Compare their data, and"
+                    + " name the one to keep: sentinel failover %s --keep HOST:PORT")
+                .formatted(listed(servers, " or "), master.name));
   }
 
   private String restarted(Facts facts) {

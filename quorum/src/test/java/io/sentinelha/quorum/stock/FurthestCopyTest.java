@@ -10,7 +10,7 @@ import java.util.OptionalLong;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-final class LikeliestCopyTest {
+final class FurthestCopyTest {
 
   /** A copy between equal servers would change nothing, so each forced failover would repeat it. */
   @ParameterizedTest
@@ -30,7 +30,7 @@ final class LikeliestCopyTest {
             ForkLog.NONE,
             Optional.empty());
 
-    assertThat(new LikeliestCopy(facts).find().map(Server::address)).contains(kept);
+    assertThat(new FurthestCopy(facts).find().map(Server::address)).contains(kept);
   }
 
   private static Server server(String address, Server.Progress progress, long offset) {
