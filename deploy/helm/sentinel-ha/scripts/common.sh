@@ -18,9 +18,9 @@ sentinel_at() { call "$1" 26379 sentinel "$2" "$MASTER_SET" "${@:3}"; }
 identity() { if [[ $1 == *[a-z]* && ! $SHARED_SUPERVISORS ]]; then echo "${1%%.*}"; else echo "$1"; fi; }
 is_own_pod() { [[ ! $SHARED_SUPERVISORS || $1 == "${POD%-*}"-+([0-9])."${OWN_NAME#*.}" ]]; }
 
-# question SUPERVISOR SUBCOMMAND [ARGUMENT...]: sets $reply. Release 1.3.0 takes no $report of a volume.
+# question SUPERVISOR SUBCOMMAND [ARGUMENT...]: sets $reply. Release 1.3.0 takes no $report of a volume, and no $position.
 question() {
-  reply=$(sentinel_at "$1" "$2" "$(identity "$OWN_NAME"):6379" "${@:3}" ${report:+volume "$report"} 2>&1) && return
+  reply=$(sentinel_at "$1" "$2" "$(identity "$OWN_NAME"):6379" "${@:3}" ${report:+"${position[@]}" volume "$report"} 2>&1) && return
   [[ ${report:-} && $reply == *'syntax error'* ]] && has_old_supervisor=yes && report='' question "$@"
 }
 

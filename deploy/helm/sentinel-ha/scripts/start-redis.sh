@@ -5,6 +5,7 @@ trap exit TERM # A first process, as in the pods of earlier charts, would ignore
 . "${0%/*}/volume.sh"
 read_files
 read_note
+read_snapshot
 if ((!has_data)); then
   empty=empty && note_start '' ''
   printf -v proposed_id %04x $RANDOM $RANDOM $RANDOM $RANDOM

@@ -70,6 +70,29 @@ read_files() {
   done
 }
 
+# Sets $position from the header of the snapshot that the server will load, as options of START-ROLE.
+read_snapshot() {
+  local header id='?' offset=0 kind=snapshot digits i
+  [[ $persistence == rdb && $files ]] || return 0
+  header=$(od -An -v -tx1 -N 512 "$snapshot" 2>/dev/null) && header=${header//$'\n'/}
+  # "REDIS" or "VALKEY"
+  [[ $header == ' 52 45 44 49 53'* || $header == ' 56 41 4c 4b 45 59'* ]] || return 0
+  if [[ $noted_stop && ! $snapshot -ot $note ]]; then kind=final-snapshot; fi
+  # "repl-id", unless it is compressed
+  if [[ $header =~ ' fa 07 72 65 70 6c 2d 69 64 28'(.{120}) ]]; then printf -v id %b "${BASH_REMATCH[1]// /\\x}"; fi
+  # "repl-offset": an integer of 1, 2 or 4 bytes, or a length and digits
+  if [[ $header =~ ' fa 0b 72 65 70 6c 2d 6f 66 66 73 65 74 '(c[012]|[01].)(.*) ]]; then
+    read -ra digits <<<"${BASH_REMATCH[2]}"
+    case ${BASH_REMATCH[1]} in
+      c?) for ((i = (1 << ${BASH_REMATCH[1]#c}) - 1; i >= 0; i--)); do offset=$((offset * 256 + 16#${digits[i]})); done ;;
+      *) for ((i = 0; i < 16#${BASH_REMATCH[1]}; i++)); do offset=$((offset * 10 + 16#${digits[i]} - 48)); done ;;
+    esac
+    position=("$kind" "$id" "$offset")
+  elif [ $kind = snapshot ]; then
+    position=(snapshot - 0)
+  fi
+}
+
 # Sets $run_id and $state, and takes the position of the running server if that describes its files.
 # It reads the files first, so that they hold nothing beyond that position.
 read_server() {

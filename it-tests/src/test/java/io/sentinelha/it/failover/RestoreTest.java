@@ -38,9 +38,9 @@ final class RestoreTest {
     Query.text(master.port, "SAVE"); // The backup, already in its place.
     Query.text(master.port, "SET", "key", "bad");
     awaitValue(group, "bad");
-    // The replicas must still have the newer data when the pause ends.
+    // The replicas must still have the newer data when the supervisors notice the restart.
     Files.writeString(
-        home.resolve("server.conf"), "repl-diskless-sync-delay 3\n", StandardOpenOption.APPEND);
+        home.resolve("server.conf"), "repl-diskless-sync-delay 5\n", StandardOpenOption.APPEND);
 
     assertThat(sentinel(group, "pause", "--for", "3600")).contains("Paused at ");
     for (ServerProcess supervisor : group.supervisors()) {
@@ -49,6 +49,9 @@ final class RestoreTest {
     master.terminate(WAIT_MILLIS / 1_000);
     master.restart();
     until("the backup is loaded", () -> Query.text(master.port, "GET", "key").equals("good"));
+    until("the master is held back", () -> Query.text(master.port, "INFO").contains("role:slave"));
+    sentinel(group, "failover", "--keep", master.host() + ":" + master.port, "--yes");
+    awaitValue(group, "good");
     assertThat(sentinel(group, "resume")).contains("Resumed at ");
 
     awaitValue(group, "good");

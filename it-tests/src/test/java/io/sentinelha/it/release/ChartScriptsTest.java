@@ -1,5 +1,6 @@
 package io.sentinelha.it.release;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
@@ -14,6 +15,7 @@ import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -563,6 +565,25 @@ final class ChartScriptsTest {
 
     assertThat(questionsAtStart(lines))
         .containsPattern(hasData ? "\\d volume .*,data=1," : " empty volume .*,data=0,");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "c046, snapshot ID 70",
+    "c1e803, snapshot ID 1000",
+    "c2a0860100, snapshot ID 100000",
+    "0a35303030303030303030, snapshot ID 5000000000",
+    "'', snapshot - 0"
+  })
+  void aSnapshotsPositionIsReported(String offset, String expected) throws IOException {
+    String id = "0123456789".repeat(4);
+    String position =
+        "\u00fa\u0007repl-id(%s\u00fa\u000brepl-offset%s"
+            .formatted(id, new String(HexFormat.of().parseHex(offset), ISO_8859_1));
+    String file = "REDIS0010" + (offset.isEmpty() ? "" : position) + "\u00fe";
+    Files.writeString(directory.resolve("dump.rdb"), file, ISO_8859_1);
+
+    assertThat(questionsAtStart("appendonly no")).contains(expected.replace("ID", id) + " volume ");
   }
 
   /** That of BusyBox ignores a precision. */

@@ -104,7 +104,7 @@ record DataFiles(Map<String, String> directives) {
       RdbScanner scanner = new RdbScanner(RdbInput.of(in, Files.size(snapshot)));
       boolean hasKeys = scanner.readHeader();
       if (hasKeys && scanner.replicationId().isEmpty()) {
-        return NodeFiles.WITHOUT_POSITION;
+        return isFinal(snapshot) ? NodeFiles.WITHOUT_POSITION : NodeFiles.SNAPSHOT_WITHOUT_ID;
       }
       return new NodeFiles(
           isFinal(snapshot) ? NodeFiles.Kind.FINAL_SNAPSHOT : NodeFiles.Kind.SNAPSHOT,

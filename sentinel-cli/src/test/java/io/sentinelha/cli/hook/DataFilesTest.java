@@ -99,10 +99,9 @@ final class DataFilesTest {
   }
 
   @Test
-  void aSnapshotWithoutAnOffsetCanBeComparedOnlyIfItIsEmpty(@TempDir Path directory)
-      throws IOException {
+  void aSnapshotWithoutAnOffsetIsReportedAsSuch(@TempDir Path directory) throws IOException {
     assertThat(withSnapshot(directory, "ctime=1", (char) 0xfe).describe())
-        .isEqualTo(NodeFiles.WITHOUT_POSITION);
+        .isEqualTo(NodeFiles.SNAPSHOT_WITHOUT_ID);
     assertThat(withSnapshot(directory, "ctime=1", (char) 0xff).describe())
         .isEqualTo(new NodeFiles(Kind.SNAPSHOT, "?", 0));
   }

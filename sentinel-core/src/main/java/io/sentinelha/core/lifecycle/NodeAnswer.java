@@ -15,7 +15,7 @@ public record NodeAnswer(Kind kind, String reason) {
   public enum Kind {
     MASTER,
     REPLICA,
-    /** The node starts as a replica of no server, and an elected leader gives it its role. */
+    /** The node starts as a replica of no server, and the supervisors give it its role. */
     UNASSIGNED,
     /** The node is a standby's head, and starts as a replica of the link. */
     HEAD,

@@ -2,6 +2,7 @@ package io.sentinelha.core.lifecycle;
 
 import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
+import java.util.Optional;
 
 /**
  * What a data node that is about to start reports about the files that it will load.
@@ -13,6 +14,12 @@ public record NodeFiles(Kind kind, String replicationId, long offset) {
 
   public static final NodeFiles NONE = new NodeFiles(Kind.NONE, "", 0);
   public static final NodeFiles WITHOUT_POSITION = new NodeFiles(Kind.WITHOUT_POSITION, "", 0);
+
+  /**
+   * A snapshot with keys but no replication ID, after which the server may have taken more writes.
+   * A master writes such a snapshot while it has no replication backlog.
+   */
+  public static final NodeFiles SNAPSHOT_WITHOUT_ID = new NodeFiles(Kind.SNAPSHOT, "-", 0);
 
   public enum Kind {
     NONE,
@@ -28,12 +35,19 @@ public record NodeFiles(Kind kind, String replicationId, long offset) {
    * Whether a running replica has writes that these files lack. Offsets run on across replication
    * IDs, so a snapshot from before a promotion can be compared too. A final snapshot cannot be of
    * an earlier ID, so a replica with another ID has a history that the group has left.
+   *
+   * @param node the master that has these files, as it was last seen
    */
-  boolean areBehind(NodeView replica, boolean replicatesFromNode) {
+  boolean areBehind(NodeView replica, NodeView node) {
     if (replica.keys().orElse(0) == 0 || replica.history().isEmpty()) {
       return false;
     }
     History theirs = replica.history().get();
+    if (equals(SNAPSHOT_WITHOUT_ID)) {
+      // The master's last history began after this snapshot, when a replica attached.
+      return node.history().filter(last -> last.id().equals(theirs.id())).isPresent();
+    }
+    boolean replicatesFromNode = replica.follows().equals(Optional.of(node.address()));
     boolean hasMoreOfSameId = theirs.heldOf(replicationId) > offset;
     return switch (kind) {
       case NONE -> true;

@@ -78,11 +78,7 @@ public record NodeStart(
   }
 
   private NodeAnswer withFiles() {
-    // During a pause, the operator may have put older files in place on purpose.
-    if (group.isPaused()) {
-      return NodeAnswer.of(Kind.MASTER);
-    }
-    if (mayFailOver() && !isOverdue()) {
+    if (!group.isPaused() && mayFailOver() && !isOverdue()) {
       return tryAgain(
           "this node was the master; a replica takes over, since it may have later writes");
     }
@@ -94,6 +90,10 @@ public record NodeStart(
     List<NodeView> ahead = candidates().stream().filter(this::isAhead).toList();
     if (ahead.isEmpty()) {
       return NodeAnswer.of(Kind.MASTER);
+    }
+    // It must run, because an operator who has restored these files can only keep a running node.
+    if (group.isPaused()) {
+      return NodeAnswer.of(Kind.UNASSIGNED);
     }
     // Only the node knows what its files lack. The supervisors would wait for its return.
     return master().node().isDown()
@@ -146,8 +146,7 @@ public record NodeStart(
   }
 
   private boolean isAhead(NodeView replica) {
-    return isReady(replica)
-        && files.areBehind(replica, replica.follows().equals(Optional.of(master().address())));
+    return isReady(replica) && files.areBehind(replica, master().node());
   }
 
   private boolean isReady(NodeView replica) {

@@ -12,6 +12,7 @@ import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.MemoryUse;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.RoleAnswer;
+import io.sentinelha.core.engine.model.NodeSnapshot;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -299,6 +300,10 @@ final class RequestWriter {
     to.sendIgnoringReply("CLIENT", "KILL", "TYPE", "normal");
     if (!change.keepsSubscribers()) {
       to.sendIgnoringReply("CLIENT", "KILL", "TYPE", "pubsub");
+    }
+    // Since Redis 7.0, a server keeps its replicas, and would still send a pending full sync.
+    if (change.master().equals(Optional.of(NodeSnapshot.NO_MASTER))) {
+      to.sendIgnoringReply("CLIENT", "KILL", "TYPE", "slave");
     }
   }
 

@@ -7,6 +7,7 @@ import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.Guard;
 import io.sentinelha.core.engine.LinkRequest;
+import io.sentinelha.core.engine.model.NodeSnapshot;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class RoleChangeRequestTest {
 
   private boolean keepsSubscribers;
+  private Endpoint target = new Endpoint("10.0.0.1", 6379);
 
   private static final String ABORTED =
       "-EXECABORT Transaction discarded because of previous errors.";
@@ -42,10 +44,14 @@ final class RoleChangeRequestTest {
                         }))) {
       links.open(server.address(), ChannelKind.COMMAND);
       links.next(Event.ChannelOpened.class);
-      Optional<Endpoint> master = Optional.of(new Endpoint("10.0.0.1", 6379));
       links.send(
           new LinkRequest.ChangeRole(
-              master, Guard.OFF, plain, OptionalLong.empty(), false, keepsSubscribers));
+              Optional.of(target),
+              Guard.OFF,
+              plain,
+              OptionalLong.empty(),
+              false,
+              keepsSubscribers));
       Optional<String> error = links.next(Event.RoleChangeAnswered.class).error();
       links.send(new LinkRequest.Ping());
       links.next(Event.PingAnswered.class); // All before it was heard.
@@ -59,6 +65,16 @@ final class RoleChangeRequestTest {
 
     assertThat(refusal(true, "+OK", "+OK", "+OK")).isEmpty();
     assertThat(heard).contains("CLIENT KILL TYPE normal").doesNotContain("CLIENT KILL TYPE pubsub");
+  }
+
+  @Test
+  void onlyAServerThatLosesItsRoleDropsItsReplicas() throws Exception {
+    assertThat(refusal(true, "+OK", "+OK", "+OK")).isEmpty();
+    assertThat(heard).doesNotContain("CLIENT KILL TYPE slave");
+
+    target = NodeSnapshot.NO_MASTER;
+    assertThat(refusal(true, "+OK", "+OK", "+OK")).isEmpty();
+    assertThat(heard).contains("CLIENT KILL TYPE slave");
   }
 
   @Test

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sentinelha.core.engine.EngineReply;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.PrimarySettings;
+import io.sentinelha.core.engine.model.NodeSnapshot;
 import io.sentinelha.core.sim.SimulatedDataServer.StartupData;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What an operator does to the servers while failovers are paused is not undone. */
+/** A pause keeps what an operator does to the servers, but is no consent to a loss. */
 final class ChangesDuringPauseTest {
 
   private static final PrimarySettings SETTINGS =
@@ -44,22 +45,75 @@ final class ChangesDuringPauseTest {
     master.restart(with);
   }
 
-  @ParameterizedTest
-  @CsvSource({"100, 0", "100, 2000", "5000, 0", "5000, 2000"})
-  void aMasterRestartedOnABackupStaysTheMaster(long downMillis, long resumedAfterMillis) {
+  /** A master delays a full sync for longer than this, so the replicas are reconnected after it. */
+  private void restartInPause(StartupData with, long downMillis) {
     pauseFor(600_000);
     world.run(500);
-    restartMaster(StartupData.OLD, downMillis);
+    restartMaster(with, downMillis);
+    world.run(3_000);
+    world.network.heal();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "OLD, 100, false",
+    "OLD, 5000, false",
+    "OLD, 100, true",
+    "EMPTY, 100, false",
+    "EMPTY, 100, true"
+  })
+  void aMasterWithLessDataIsHeldBackUntilAReplicaCanTakeOver(
+      StartupData with, long downMillis, boolean supervisorsRestart) {
+    long writes = world.data(2).data().writes();
+    restartInPause(with, downMillis);
+    world.run(90_000);
+    assertThat(master.follows()).contains(NodeSnapshot.NO_MASTER);
+    assertThat(world.servers()).noneMatch(server -> server.isLinked() || server.isMaster());
+    if (supervisorsRestart) {
+      world.supervisors().forEach(SimulatedSupervisor::kill);
+      world.supervisors().forEach(SimulatedSupervisor::restart);
+      world.run(5_000);
+    }
+
+    pauseFor(0);
+    world.run(20_000);
+    if (supervisorsRestart) {
+      // They cannot tell any more why the replicas' links have been down for so long.
+      assertThat(master.isMaster()).isFalse();
+      world.supervisor(1).ask(id -> new Event.ForceFailover(id, MASTER), reply -> {});
+      world.run(20_000);
+    }
+
+    assertThat(master.isMaster()).isFalse();
+    assertThat(world.servers()).filteredOn(SimulatedDataServer::isMaster).hasSize(1);
+    assertThat(List.of(world.data(2), world.data(3)))
+        .allMatch(
+            server -> server.data().writes() > writes && server.data().contains((int) writes));
+  }
+
+  @Test
+  void aMasterWithAllItsDataGoesOn() {
+    restartInPause(StartupData.DATA, 5_000);
+    world.run(70_000);
+
+    assertThat(master.roleChanges).isZero();
+    assertThat(world.servers()).allMatch(server -> server == master || server.isLinked());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"100, 0", "100, 2000", "5000, 0", "5000, 2000"})
+  void aMasterOnABackupStaysIfTheOperatorKeepsIt(long downMillis, long resumedAfterMillis) {
+    restartInPause(StartupData.OLD, downMillis);
     assertThat(master.data().writes()).isLessThan(world.data(2).data().writes());
+
+    master.promoteByHand();
     world.run(resumedAfterMillis);
     pauseFor(0);
-    world.run(5_000);
-    world.network.heal();
-    world.run(15_000);
+    world.run(20_000);
 
     assertThat(world.allAgreeOn(master)).isTrue();
     assertThat(world.servers())
-        .allMatch(server -> server.promotions == 0 && (server == master || server.isLinked()));
+        .allMatch(server -> server == master || (server.promotions == 0 && server.isLinked()));
   }
 
   @Test
@@ -83,7 +137,8 @@ final class ChangesDuringPauseTest {
     master.kill();
     master.restart(StartupData.EMPTY);
     world.run(3_000);
-    assertThat(world.data(3).data().writes()).as("it has copied the master").isLessThan(writes / 2);
+    world.data(3).kill();
+    world.data(3).restart(StartupData.EMPTY);
 
     pauseFor(0);
     world.run(30_000);

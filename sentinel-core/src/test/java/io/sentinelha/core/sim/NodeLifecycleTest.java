@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.PrimarySettings;
+import io.sentinelha.core.engine.model.NodeSnapshot;
 import io.sentinelha.core.lifecycle.NodeAddress;
 import io.sentinelha.core.lifecycle.NodeAnswer;
 import io.sentinelha.core.lifecycle.NodeAnswer.Kind;
@@ -80,6 +81,11 @@ final class NodeLifecycleTest extends StockScenario {
       if (vote.kind == Kind.MASTER || vote.kind == Kind.REPLICA) {
         node.restart(files);
         node.replicaOf(Optional.of(vote.master).filter(any -> vote.kind == Kind.REPLICA));
+        return true;
+      }
+      if (vote.kind == Kind.UNASSIGNED) {
+        node.replicaOf(Optional.of(NodeSnapshot.NO_MASTER));
+        node.restart(files);
         return true;
       }
       if (vote.kind == Kind.FAILOVER) {
@@ -241,16 +247,46 @@ final class NodeLifecycleTest extends StockScenario {
     assertThat(master.isMaster()).isTrue();
   }
 
-  @ParameterizedTest
-  @EnumSource(names = {"OLD", "EMPTY"})
-  void duringAPauseAMasterResumesAtOnceUnlessItIsEmpty(StartupData files) {
-    SimulatedDataServer master = start(2, SETTINGS);
-    world.supervisor(1).ask(id -> new Event.PauseFailovers(id, MASTER, 600_000, 1, 0, ""), r -> {});
+  private void pauseFor(long millis) {
+    world.supervisor(1).ask(id -> new Event.PauseFailovers(id, MASTER, millis, 1, 0, ""), r -> {});
     world.run(3_000);
+  }
+
+  @ParameterizedTest
+  @EnumSource(NodeFiles.Kind.class)
+  void duringAPauseAMasterWithAllItsDataResumesAtOnce(NodeFiles.Kind kind) {
+    SimulatedDataServer master = start(2, SETTINGS);
+    pauseFor(600_000);
     master.kill();
 
-    assertThat(startWithin(files == StartupData.OLD ? 0 : 60_000, master, files))
-        .isEqualTo(files == StartupData.OLD);
+    boolean hasFiles = kind != NodeFiles.Kind.NONE;
+    assertThat(startWithin(hasFiles ? 0 : 60_000, master, StartupData.DATA, snapshot(kind, master)))
+        .isEqualTo(hasFiles);
+    assertThat(master.isMaster()).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"same", "earlier", "none"})
+  void duringAPauseAMasterWithAnOldSnapshotStartsWithoutARole(String id) {
+    SimulatedDataServer master = start(2, SETTINGS);
+    pauseFor(600_000);
+    long written = world.data(2).data().writes();
+    master.kill();
+    NodeFiles old =
+        switch (id) {
+          case "same" -> new NodeFiles(NodeFiles.Kind.SNAPSHOT, master.data().stream(), 5);
+          case "none" -> NodeFiles.SNAPSHOT_WITHOUT_ID;
+          default -> new NodeFiles(NodeFiles.Kind.SNAPSHOT, id, 5);
+        };
+
+    assertThat(startWithin(0, master, StartupData.OLD, old)).isTrue();
+    world.run(90_000);
+    assertThat(master.follows()).contains(NodeSnapshot.NO_MASTER);
+    assertThat(status()).contains("has no role", "sentinel resume", "--keep");
+
+    pauseFor(0);
+    assertAllHave(written);
+    assertThat(master.isLinked()).isTrue();
   }
 
   @Test

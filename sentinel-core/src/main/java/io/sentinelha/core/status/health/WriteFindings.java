@@ -7,6 +7,7 @@ import io.sentinelha.core.engine.MemoryUse;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.core.engine.model.NodeSnapshot;
 import io.sentinelha.core.info.NodeFacts;
 import io.sentinelha.core.info.NodeFacts.Memory;
 import io.sentinelha.core.status.Finding;
@@ -134,6 +135,10 @@ record WriteFindings(
     if (master.standby().isStandby()) {
       return Optional.of(StandbyFindings.strayHead(facts).from(node.reportedRoleSince()));
     }
+    if (node.follows().equals(Optional.of(NodeSnapshot.NO_MASTER))
+        && !master.settings().isLossless()) {
+      return Optional.of(heldBack().from(node.reportedRoleSince()));
+    }
     String other = node.follows().map(Endpoint::toString).orElse("another server");
     String text = "the master refuses writes: " + node.address() + " is a replica of " + other;
     boolean isInGroup =
@@ -174,6 +179,16 @@ record WriteFindings(
                 Remedy.of(remedy)
                     .withCommand(commands.redis(node.address(), "REPLICAOF", "NO", "ONE")));
     return Optional.of(finding.from(node.reportedRoleSince()));
+  }
+
+  private Finding heldBack() {
+    return FindingCode.MASTER_IS_REPLICA.critical(
+        "the master refuses writes: %s has no role, as after a restart with less data than a replica"
+            .formatted(node.address()),
+        Remedy.of("to let the node with the most data take over, run: ")
+            .then(commands.sentinel(facts.confirmations().isPaused() ? "resume" : "failover"))
+            .then(". If you have restored a backup on the master, erase the replicas' data instead")
+            .withLastResort(commands.sentinel("failover", "--keep", node.address().toString())));
   }
 
   /** The supervisors may never have seen those replicas, so this relies on the master's INFO. */

@@ -29,11 +29,28 @@ public record DemotedMaster(EngineContext ctx, MonitoredMaster master) {
     NodeData own = master.node().data();
     return canBeForced()
         && master.protocol().mayRestoreMaster()
+        && !isHeldBack()
         && master.replicas().stream()
             .noneMatch(r ->
                 r.info().isReplica()
                     && !master.topology.isUnrelated(r)
                     && DataOrder.of(own, r.data()).isLess());
+  }
+
+  /**
+   * Whether it has no role because another node has more. It may have a history of its own, from
+   * the moments after its restart or from a backup, so it is enough that it lacks any of that
+   * node's.
+   */
+  private boolean isHeldBack() {
+    NodeData own = master.node().data();
+    return master.node().isFenced()
+        && (master.topology.hasLostData()
+            || master.replicas().stream()
+                .filter(r -> !master.topology.isUnrelated(r))
+                .map(DataNode::data)
+                .filter(data -> data.hasKeys() && data.history().isPresent())
+                .anyMatch(data -> own.history().isPresent() && !data.isContainedIn(own)));
   }
 
   /**

@@ -73,7 +73,7 @@ public record FailoverInhibitors(EngineContext ctx, MonitoredMaster master) {
         : Optional.empty();
   }
 
-  boolean mayNotHaveReconnected() {
+  private boolean mayNotHaveReconnected() {
     return master.resumedAt != EngineTime.NEVER && ctx.now < reconnectedBy();
   }
 

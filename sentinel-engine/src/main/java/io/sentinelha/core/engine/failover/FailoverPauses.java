@@ -58,7 +58,7 @@ public record FailoverPauses(EngineContext ctx, MonitoredMaster master) {
   }
 
   private void announceEnd(String why) {
-    master.node().scheduleInfo(); // A restart after this INFO is not the operator's.
+    master.node().scheduleInfo(); // A failover may follow, and must not rest on an old reply.
     String message = " reason=\"" + why + "\"";
     master.events.publish(EventName.FAILOVER_RESUMED, message);
   }
@@ -69,13 +69,6 @@ public record FailoverPauses(EngineContext ctx, MonitoredMaster master) {
       master.pause = master.pause.ended();
       master.scheduleSave();
       announceEnd("the pause has expired");
-    }
-    // A lossless group has its own procedure for a restore, and never gives up confirmed writes.
-    if (master.pause.isActive(ctx.now) && !master.protocol().hasRanks()) {
-      master.node().restartTracker.expectRestart(true);
-    } else if (master.node().link.isRefused()
-        && !new FailoverInhibitors(ctx, master).mayNotHaveReconnected()) {
-      master.node().restartTracker.expectRestart(false);
     }
     new FailoverInhibitors(ctx, master)
         .restraint()

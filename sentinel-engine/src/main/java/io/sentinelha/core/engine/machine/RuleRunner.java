@@ -12,6 +12,7 @@ import io.sentinelha.core.engine.failover.FailoverPauses;
 import io.sentinelha.core.engine.failover.FailoverStages;
 import io.sentinelha.core.engine.failover.IsolatedMaster;
 import io.sentinelha.core.engine.failover.LeaderElection;
+import io.sentinelha.core.engine.failover.OutdatedMaster;
 import io.sentinelha.core.engine.failover.ProxyCoordinator;
 import io.sentinelha.core.engine.failover.RemovalHandler;
 import io.sentinelha.core.engine.failover.RemovalTracker;
@@ -75,6 +76,7 @@ record RuleRunner(EngineContext ctx, MasterRegistry registry) {
       new Switchover(ctx, master).run();
 
       new SwitchoverRecovery(ctx, master).run();
+      new OutdatedMaster(ctx, master).run();
       master.protocol().reconcileRoles();
       new GuardEnforcer(ctx, master).run();
       new EvictionSuspension(ctx, master).run();

@@ -30,16 +30,8 @@ public final class RestartTracker {
   /** Since when the master serves, and has data or has taken writes. */
   private long servingSince = EngineTime.NEVER;
 
-  /** Whether failovers were paused at some time since the node's last INFO with its data loaded. */
-  private boolean wasPaused;
-
-  /** Whether the node has yet to report its data after its latest restart. */
-  private boolean awaitsFirstInfo;
-
-  /** A restart during a pause is the operator's, even if it is noticed only after the pause. */
-  public void expectRestart(boolean isPaused) {
-    wasPaused = isPaused;
-  }
+  /** Whether the present process was seen without a role. */
+  private boolean isHeldBack;
 
   /**
    * The master has restarted, or may have, because this supervisor has not seen it before.
@@ -56,7 +48,7 @@ public final class RestartTracker {
       start = Optional.empty();
     }
     witnesses = List.copyOf(replicas.keySet());
-    awaitsFirstInfo = true;
+    isHeldBack = false;
     servingSince = EngineTime.NEVER;
   }
 
@@ -65,23 +57,18 @@ public final class RestartTracker {
       servingSince = EngineTime.NEVER;
       return;
     }
-    // An empty master is not a restored backup: it has lost its files.
-    boolean isRestored =
-        wasPaused
-            && awaitsFirstInfo
-            && info.data().hasKeys()
-            && info.data().stats().load() != KeyStats.Load.NOTHING;
-    // A sync has replaced whatever it started with.
-    if (isRestored || info.isLinked()) {
+    // Only an operator promotes a master that is held back, and so chooses its data. A sync has
+    // replaced whatever it started with.
+    if ((isHeldBack && !info.isReplica()) || info.isLinked()) {
       reset();
     }
-    awaitsFirstInfo = false;
-    wasPaused = false;
     if (witnesses.isEmpty()) {
       return;
     }
     start = start.or(() -> Optional.of(info.data()));
-    if (servingSince == EngineTime.NEVER) {
+    if (isHeldBack) {
+      servingSince = EngineTime.NEVER;
+    } else if (servingSince == EngineTime.NEVER) {
       servingSince = info.data().hasKeys() || changes > 0 ? now : EngineTime.NEVER;
     } else if (now - servingSince >= NodeInfo.SETTLED_MILLIS) {
       reset();
@@ -94,7 +81,13 @@ public final class RestartTracker {
     }
   }
 
+  /** The master has no role, so it does not serve, however long it runs. */
+  public void heldBack() {
+    isHeldBack = true;
+  }
+
   public void reset() {
+    isHeldBack = false;
     witnesses = List.of();
   }
 
@@ -121,6 +114,13 @@ public final class RestartTracker {
       // It loaded a snapshot. Offsets run on across replication IDs, so it may be of an earlier
       // one.
       return replica.progressIn(before).orElse(0) > master.inheritedOffset();
+    }
+
+    // A snapshot lacks a replication ID only if it is older than the history that replicas share.
+    boolean isSnapshot =
+        master.stats().load() == KeyStats.Load.DATA && !master.stats().isAppendOnly();
+    if (isSnapshot && replica.hasIdOf(before) && !master.sharesIdWith(before)) {
+      return true;
     }
 
     // A replica that was behind may only have keys that the master has deleted since.

@@ -1,0 +1,59 @@
+package io.sentinelha.core.engine.failover;
+
+import io.sentinelha.core.engine.EventName;
+import io.sentinelha.core.engine.Guard;
+import io.sentinelha.core.engine.LinkRequest;
+import io.sentinelha.core.engine.context.EngineContext;
+import io.sentinelha.core.engine.model.DataNode;
+import io.sentinelha.core.engine.model.MonitoredMaster;
+import io.sentinelha.core.engine.model.NodeSnapshot;
+import java.util.Optional;
+
+/**
+ * Takes the role from a master that has restarted with less data than a replica, while a pause or a
+ * cooldown keeps that replica from taking over. Without a role, the server keeps its data, but
+ * takes no writes and serves no replica. That lasts until the failover, or until an operator
+ * promotes the server again, which is how a restore is declared.
+ */
+public record OutdatedMaster(EngineContext ctx, MonitoredMaster master) {
+
+  public void run() {
+    DataNode node = master.node();
+    if (!master.isDown() && !node.isFenced()) {
+      return;
+    }
+    // A lossless group gives its servers their roles only in an election.
+    if (master.protocol().hasRanks() || master.mode.followsSource()) {
+      return;
+    }
+    if (node.isFenced()) {
+      node.restartTracker.heldBack();
+    } else if (mustBeHeldBack(node) && mayCommand(node)) {
+      node.task.replicaOfTarget = Optional.empty();
+      node.send(new LinkRequest.ChangeRole(Optional.of(NodeSnapshot.NO_MASTER), Guard.OFF, true));
+      node.requestInfo();
+      node.roleRetry.sent(ctx.now);
+      master.events.publish(EventName.FENCE, node);
+    }
+  }
+
+  /** The quorum must agree, or no failover could end the outage. */
+  private boolean mustBeHeldBack(DataNode node) {
+    return master.isIdle()
+        && master.isObjectivelyDown()
+        && !node.info().isReplica()
+        && master.topology.hasLostData()
+        && new FailoverInhibitors(ctx, master)
+            .restraint()
+            .filter(restraint -> !restraint.isProtective())
+            .isPresent();
+  }
+
+  /** Another supervisor's role change closes the connection, so the INFO must be from this one. */
+  private boolean mayCommand(DataNode node) {
+    return node.link.canSend(1)
+        && node.link.isOpenSince(node.info().receivedAt())
+        && !node.isInfoPending()
+        && node.roleRetry.isDue(ctx.now);
+  }
+}
