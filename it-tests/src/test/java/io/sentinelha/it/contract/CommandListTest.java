@@ -47,6 +47,7 @@ final class CommandListTest {
           "sentinel|removals",
           "sentinel|standby",
           "sentinel|summary",
+          "sentinel|copies",
           "sentinel|primary",
           "sentinel|primaries",
           "sentinel|get-primary-addr-by-name",

@@ -8,7 +8,6 @@ import static io.sentinelha.core.status.FindingCode.NO_GUARD;
 import static io.sentinelha.core.status.FindingCode.NO_REPLICA;
 import static io.sentinelha.core.status.FindingCode.ONE_HOST;
 import static io.sentinelha.core.status.FindingCode.ONE_ZONE;
-import static io.sentinelha.core.status.FindingCode.PRIORITIES_DIFFER;
 import static io.sentinelha.core.status.FindingCode.PRIORITIES_ZERO;
 import static io.sentinelha.core.status.FindingCode.RESTART_LOSES_DATA;
 import static io.sentinelha.core.status.FindingCode.STALE_REPLICA_WINS;
@@ -25,7 +24,7 @@ final class SetupCases {
   private SetupCases() {}
 
   @Ends(
-      value = {NO_REPLICA, PRIORITIES_ZERO, PRIORITIES_DIFFER, EARLY_FULL_SYNC},
+      value = {NO_REPLICA, PRIORITIES_ZERO, EARLY_FULL_SYNC},
       slow = true)
   static void priorities(RemedyGroup group) throws Exception {
     group.start();
@@ -35,7 +34,7 @@ final class SetupCases {
     group.see(PRIORITIES_ZERO).paste();
     group.server(1).send("CONFIG SET replica-priority 10");
     group.server(2).send("CONFIG SET replica-priority 20");
-    group.see(PRIORITIES_DIFFER).paste();
+
     group.see(EARLY_FULL_SYNC).paste();
   }
 

@@ -91,6 +91,11 @@ record ManagementCommands(Supplier<SupervisorView> view, EngineGateway engine, P
     engine.submit(event, answer -> later.complete(to -> write(to, answer)));
   }
 
+  void copies(CommandCall call) {
+    String name = call.args().text(2);
+    submitPipelined(call, id -> new Event.CopiesAsked(id, name));
+  }
+
   void summary(CommandCall call) {
     String name = call.args().text(2);
     GroupSummary summary =

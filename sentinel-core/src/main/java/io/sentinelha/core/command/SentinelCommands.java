@@ -71,6 +71,7 @@ public record SentinelCommands(
         .on("sentinel|remove-supervisor", removals::supervisor)
         .on("sentinel|removals", removals::forwarded)
         .on("sentinel|summary", management::summary)
+        .on("sentinel|copies", management::copies)
         .on("sentinel|proxy", new ProxyCommands(view, standbys, clock, engine, overview)::handle)
         .on("sentinel|standby", new StandbyCommands(management, standbys, clock)::handle)
         .on("sentinel|set", management::set)

@@ -59,6 +59,8 @@ final class SentinelHelp {
           "    Stop counting a stopped supervisor, on all supervisors.",
           "REMOVALS <name> <kind> <subject> <stamp> <state> [...]",
           "    Used between supervisors: the replicas and supervisors that were removed.",
+          "COPIES <name>",
+          "    Used between supervisors: which nodes are current, and which must not be erased.",
           "SUMMARY <name> <summary>",
           "    Used between supervisors: what each knows of a lossless group of Redis servers.",
           "PROXY LIST <name>",

@@ -624,7 +624,9 @@ public final class ConfigFile {
     isViewUnsaved = false;
   }
 
-  /** Whether a restart would forget the replica set of a lossless group, or its last change. */
+  /**
+   * Whether a restart would forget which replicas are current, or a lossless group's replica set.
+   */
   public boolean isViewUnsaved() {
     return isViewUnsaved;
   }
@@ -644,7 +646,7 @@ public final class ConfigFile {
     if (!isViewUnsaved) {
       LOG.warn(
           "{} cannot be written ({}), so after a restart this supervisor depends on its peers to"
-              + " remember its lossless groups. Free disk space, make the directory writable, or use"
+              + " remember which replicas have the data. Free disk space, make the directory writable, or use"
               + " --state-dir",
           file,
           IoReason.of(cause.error));

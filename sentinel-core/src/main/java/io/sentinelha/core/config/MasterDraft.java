@@ -2,6 +2,7 @@ package io.sentinelha.core.config;
 
 import io.sentinelha.core.config.directives.Directive;
 import io.sentinelha.core.engine.AcceptedDifferences;
+import io.sentinelha.core.engine.CopyState;
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.DurableState.Peer;
 import io.sentinelha.core.engine.DurableState.Primary;
@@ -52,6 +53,9 @@ final class MasterDraft extends ConfigDraft {
 
   /** From the state file too. */
   StockMemory stock = StockMemory.NONE;
+
+  /** From the state file too. */
+  Map<Endpoint, CopyState> copies = Map.of();
 
   /** From the state file, or from comparing it with the {@code monitor} line. */
   Optional<LineChange> lineChange = Optional.empty();
@@ -293,6 +297,7 @@ final class MasterDraft extends ConfigDraft {
         view,
         role,
         lineChange,
-        stock);
+        stock,
+        copies);
   }
 }

@@ -144,7 +144,8 @@ record OperatorEdits(Set<Slot> slots) {
         running.view(),
         has(ConfigSnapshot.ADDRESS, name) ? SavedRole.NONE : running.role(),
         group.lineChange(),
-        has(ConfigSnapshot.ADDRESS, name) ? StockMemory.NONE : running.stock());
+        has(ConfigSnapshot.ADDRESS, name) ? StockMemory.NONE : running.stock(),
+        has(ConfigSnapshot.ADDRESS, name) ? Map.of() : running.copies());
   }
 
   private static void replace(Directive directive, ConfigDraft draft, List<List<String>> lines) {

@@ -1,5 +1,7 @@
 package io.sentinelha.core.config;
 
+import io.sentinelha.core.engine.CopyState;
+import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.LineChange;
 import io.sentinelha.core.engine.SavedRole;
 import io.sentinelha.core.engine.StockMemory;
@@ -25,6 +27,7 @@ import java.util.Optional;
  * @param roles by master name. They have no directive, so that no redeployment changes them
  * @param lineChanges by master name
  * @param stock by master name
+ * @param copies by master name
  * @param requirePassHash of the configured {@code requirepass}, if users are saved that override it
  */
 record StateFileContent(
@@ -36,6 +39,7 @@ record StateFileContent(
     Map<String, SavedRole> roles,
     Map<String, LineChange> lineChanges,
     Map<String, StockMemory> stock,
+    Map<String, Map<Endpoint, CopyState>> copies,
     Optional<String> requirePassHash) {
 
   static final StateFileContent EMPTY =
@@ -44,6 +48,7 @@ record StateFileContent(
           Map.of(),
           Map.of(),
           List.of(),
+          Map.of(),
           Map.of(),
           Map.of(),
           Map.of(),
@@ -67,6 +72,7 @@ record StateFileContent(
     roles = copyOf(roles);
     lineChanges = copyOf(lineChanges);
     stock = copyOf(stock);
+    copies = copyOf(copies);
   }
 
   /** Preserves the order of the file. */
@@ -76,7 +82,16 @@ record StateFileContent(
 
   StateFileContent withMasters(Map<String, Map<String, Replacement>> others) {
     return new StateFileContent(
-        server, sentinel, others, removed, views, roles, lineChanges, stock, requirePassHash);
+        server,
+        sentinel,
+        others,
+        removed,
+        views,
+        roles,
+        lineChanges,
+        stock,
+        copies,
+        requirePassHash);
   }
 
   boolean isEmpty() {
@@ -84,8 +99,8 @@ record StateFileContent(
   }
 
   /**
-   * The memory of a lossless group of stock servers counts as its view. A supervisor may forget its
-   * replica set, but must not return to an earlier one.
+   * The memory of a lossless group of stock servers counts as its view, and so does the record of a
+   * group's copies. A supervisor may forget its replica set, but must not return to an earlier one.
    */
   boolean differsOnlyInViews(StateFileContent onDisk) {
     boolean keepsOutdatedSet =
@@ -108,6 +123,7 @@ record StateFileContent(
         Map.of(),
         roles,
         lineChanges,
+        Map.of(),
         Map.of(),
         requirePassHash);
   }

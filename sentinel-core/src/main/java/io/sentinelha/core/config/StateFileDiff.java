@@ -4,8 +4,10 @@ import io.sentinelha.core.config.StateFileContent.Replacement;
 import io.sentinelha.core.config.directives.Directive;
 import io.sentinelha.core.config.directives.Directive.Scope;
 import io.sentinelha.core.config.directives.Directives;
+import io.sentinelha.core.engine.CopyState;
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.DurableState.Primary;
+import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.LineChange;
 import io.sentinelha.core.engine.SavedRole;
 import io.sentinelha.core.engine.StockMemory;
@@ -52,6 +54,7 @@ final class StateFileDiff {
     Map<String, SavedRole> roles = new LinkedHashMap<>();
     Map<String, LineChange> lineChanges = new LinkedHashMap<>();
     Map<String, StockMemory> stock = new LinkedHashMap<>();
+    Map<String, Map<Endpoint, CopyState>> copies = new LinkedHashMap<>();
     for (Primary master : wanted.primaries()) {
       Optional<Primary> existing = Optional.ofNullable(writtenMasters.remove(master.name()));
       if (!master.view().equals(existing.flatMap(Primary::view))) {
@@ -67,6 +70,10 @@ final class StateFileDiff {
       if (!master.stock().equals(existing.map(Primary::stock).orElse(StockMemory.NONE))
           && !master.stock().equals(StockMemory.NONE)) {
         stock.put(master.name(), master.stock());
+      }
+      if (!master.copies().equals(existing.map(Primary::copies).orElse(Map.of()))
+          && !master.copies().isEmpty()) {
+        copies.put(master.name(), master.copies());
       }
       Map<String, Replacement> values = compare(master, existing);
       if (!values.isEmpty()) {
@@ -90,6 +97,7 @@ final class StateFileDiff {
         roles,
         lineChanges,
         stock,
+        copies,
         requirePassHash);
   }
 

@@ -1,6 +1,8 @@
 package io.sentinelha.core.config;
 
 import io.sentinelha.core.config.StateFileContent.Replacement;
+import io.sentinelha.core.engine.CopyState;
+import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.LineChange;
 import io.sentinelha.core.engine.SavedRole;
 import io.sentinelha.core.engine.StockFields;
@@ -78,6 +80,14 @@ final class StateFileJson {
     ObjectNode lines = MAPPER.createObjectNode();
     stateFile.lineChanges().forEach((master, line) -> lines.put(master, line.toString()));
     putUnlessEmpty(root, "changed-lines", lines);
+    ObjectNode copies = MAPPER.createObjectNode();
+    stateFile
+        .copies()
+        .forEach((master, states) -> {
+          ObjectNode nodes = copies.putObject(master);
+          states.forEach((node, state) -> nodes.put(node.toString(), state.wireName()));
+        });
+    putUnlessEmpty(root, "copies", copies);
     stateFile.requirePassHash().ifPresent(hash -> root.put(REQUIREPASS_HASH, hash));
     String text = MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(root);
     return (text + "\n").getBytes(StandardCharsets.UTF_8);
@@ -157,6 +167,7 @@ final class StateFileJson {
           roles(root),
           parsed(root, "changed-lines", "a stage and an address", LineChange::parse),
           stock(root),
+          copies(root.path("copies")),
           Optional.ofNullable(root.path(REQUIREPASS_HASH).stringValue(null)));
     }
 
@@ -183,6 +194,23 @@ final class StateFileJson {
                   master, StockFields.addTo(stock.getOrDefault(master, StockMemory.NONE), fields)));
       stock.values().removeIf(StockMemory.NONE::equals);
       return stock;
+    }
+
+    private Map<String, Map<Endpoint, CopyState>> copies(JsonNode masters) throws ConfigException {
+      Map<String, Map<Endpoint, CopyState>> copies = new LinkedHashMap<>();
+      for (Map.Entry<String, JsonNode> master : fieldsOf(masters, "copies")) {
+        Map<Endpoint, CopyState> states = new LinkedHashMap<>();
+        for (Map.Entry<String, CopyState> node :
+            parsed(masters, master.getKey(), "the state of a copy", CopyState::named).entrySet()) {
+          Optional<Endpoint> address = Endpoint.parse(node.getKey());
+          require(
+              address.isPresent(),
+              "\"copies." + master.getKey() + "\" has a key that is not an address");
+          states.put(address.orElseThrow(), node.getValue());
+        }
+        copies.put(master.getKey(), states);
+      }
+      return copies;
     }
 
     private <T> Map<String, T> parsed(

@@ -5,7 +5,9 @@ import io.sentinelha.core.config.directives.Directive;
 import io.sentinelha.core.config.directives.Directive.Scope;
 import io.sentinelha.core.config.directives.Directive.Shape;
 import io.sentinelha.core.config.directives.Directives;
+import io.sentinelha.core.engine.CopyState;
 import io.sentinelha.core.engine.DurableState.Primary;
+import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.LineChange;
 import io.sentinelha.core.engine.SavedRole;
 import io.sentinelha.core.engine.StockMemory;
@@ -45,6 +47,7 @@ final class StateFileOverlay {
     stateFile.roles().forEach(overlay::role);
     stateFile.lineChanges().forEach(overlay::lineChange);
     stateFile.stock().forEach(overlay::stock);
+    stateFile.copies().forEach(overlay::copies);
     return overlay.problems;
   }
 
@@ -123,6 +126,13 @@ final class StateFileOverlay {
     MasterDraft draft = result.state.masters.get(name);
     if (draft != null) {
       draft.stock = memory;
+    }
+  }
+
+  private void copies(String name, Map<Endpoint, CopyState> states) {
+    MasterDraft draft = result.state.masters.get(name);
+    if (draft != null) {
+      draft.copies = states;
     }
   }
 

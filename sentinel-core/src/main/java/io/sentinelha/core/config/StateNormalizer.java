@@ -1,5 +1,6 @@
 package io.sentinelha.core.config;
 
+import io.sentinelha.core.engine.CopyState;
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.DurableState.Identity;
 import io.sentinelha.core.engine.DurableState.Peer;
@@ -67,6 +68,8 @@ final class StateNormalizer {
     Set<Endpoint> replicas = new LinkedHashSet<>();
     master.replicas().forEach(replica -> of(replica).ifPresent(replicas::add));
     replicas.remove(address);
+    Map<Endpoint, CopyState> copies = new LinkedHashMap<>();
+    master.copies().forEach((node, state) -> of(node).ifPresent(at -> copies.put(at, state)));
     return new Primary(
         master.name(),
         address,
@@ -80,7 +83,8 @@ final class StateNormalizer {
         master.view(),
         master.role(),
         master.lineChange(),
-        master.stock());
+        master.stock(),
+        copies);
   }
 
   private static List<Peer> peers(List<Peer> peers, String myId) {

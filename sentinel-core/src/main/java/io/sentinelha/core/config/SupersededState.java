@@ -6,6 +6,7 @@ import static io.sentinelha.core.config.MonitorLines.moved;
 import io.sentinelha.core.config.StateFileContent.Replacement;
 import io.sentinelha.core.config.directives.Directive;
 import io.sentinelha.core.config.directives.Directives;
+import io.sentinelha.core.engine.CopyState;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.LineChange;
 import io.sentinelha.core.engine.SavedRole;
@@ -37,6 +38,7 @@ final class SupersededState {
   private final Map<String, SavedRole> roles;
   private final Map<String, LineChange> lineChanges;
   private final Map<String, StockMemory> stock;
+  private final Map<String, Map<Endpoint, CopyState>> copies;
   private final Map<String, String> lastAddresses;
 
   private SupersededState(StateFileContent saved, String name, ParsedConfig configured) {
@@ -48,6 +50,7 @@ final class SupersededState {
     this.roles = new LinkedHashMap<>(saved.roles());
     this.lineChanges = new LinkedHashMap<>(saved.lineChanges());
     this.stock = new LinkedHashMap<>(saved.stock());
+    this.copies = new LinkedHashMap<>(saved.copies());
     this.lastAddresses = new HashMap<>();
     Stream.ofNullable(saved.sentinel().get("known-address"))
         .flatMap(lines -> lines.value().stream())
@@ -74,6 +77,7 @@ final class SupersededState {
         state.roles,
         state.lineChanges,
         state.stock,
+        state.copies,
         saved.requirePassHash());
   }
 
@@ -131,6 +135,7 @@ final class SupersededState {
     masters.put(name, left);
     views.remove(name); // It would lead to the former group's members.
     stock.remove(name);
+    copies.remove(name);
     roles.remove(name); // It would spread to the other group.
     configured.warn(
         origin,

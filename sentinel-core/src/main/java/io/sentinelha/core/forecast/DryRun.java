@@ -2,6 +2,7 @@ package io.sentinelha.core.forecast;
 
 import io.sentinelha.core.engine.Account.Verdict;
 import io.sentinelha.core.engine.ChannelKind;
+import io.sentinelha.core.engine.CopyState;
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Endpoint;
@@ -26,6 +27,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -184,10 +186,18 @@ final class DryRun {
                 Optional.empty(),
                 new SavedRole(settled(master.standby().record()), List.of()),
                 Optional.empty(),
-                master
-                    .stock()
-                    .map(stock -> stock.memory().vouching(true))
-                    .orElse(StockMemory.NONE))));
+                master.stock().map(stock -> stock.memory().vouching(true)).orElse(StockMemory.NONE),
+                currentCopies(master))));
+  }
+
+  /** The copy has not watched the group, so it gets the live supervisor's judgement. */
+  private static Map<Endpoint, CopyState> currentCopies(PrimaryView master) {
+    Map<Endpoint, CopyState> copies = new LinkedHashMap<>();
+    for (NodeView replica : master.replicas()) {
+      boolean isLagging = master.eligibilityOf(replica).isLagging();
+      copies.put(replica.address(), isLagging ? CopyState.COVERED : CopyState.CURRENT);
+    }
+    return copies;
   }
 
   /** The simulated peers keep no record, so they could not finish a change of the role. */

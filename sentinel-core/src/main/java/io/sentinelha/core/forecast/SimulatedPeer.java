@@ -46,6 +46,10 @@ record SimulatedPeer(boolean isAlive, boolean abstains, boolean isInTilt)
           new Event.SummaryAnswered(
               send.link(), send.attempt(), request.masterId(), Optional.of(request.summary())));
     }
+    if (send.request() instanceof LinkRequest.ReadCopies read) {
+      return Optional.of(
+          new Event.CopiesAnswered(send.link(), send.attempt(), read.masterId(), Optional.empty()));
+    }
     if (send.request() instanceof LinkRequest.IsDown question) {
       return Optional.of(
           new Event.IsDownAnswered(

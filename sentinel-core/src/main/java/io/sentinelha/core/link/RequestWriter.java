@@ -1,6 +1,7 @@
 package io.sentinelha.core.link;
 
 import io.sentinelha.core.engine.CandidateId;
+import io.sentinelha.core.engine.CopyReport;
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.Event.PingReply;
@@ -136,6 +137,7 @@ final class RequestWriter {
       case LinkRequest.SendRemovals tell -> sendRemovals(sentinel(effect), tell);
       case LinkRequest.TellRole tell -> tellRole(sentinel(effect), tell);
       case LinkRequest.SendSummary send -> sendSummary(sentinel(effect), send);
+      case LinkRequest.ReadCopies read -> readCopies(sentinel(effect), read);
       case LinkRequest.AddMember add -> protocol(0, "ADD", add.member());
       case LinkRequest.CloseBarriers _ ->
           BarrierCloser.close(
@@ -405,6 +407,17 @@ final class RequestWriter {
         "SUMMARY",
         send.name(),
         send.summary().toString());
+  }
+
+  private void readCopies(String sentinel, LinkRequest.ReadCopies read) {
+    to.text(
+        answer ->
+            sink.accept(
+                new Event.CopiesAnswered(
+                    link, attempt, read.masterId(), answer.value().flatMap(CopyReport::parse))),
+        sentinel,
+        "COPIES",
+        read.name());
   }
 
   private void tellRole(String sentinel, LinkRequest.TellRole tell) {

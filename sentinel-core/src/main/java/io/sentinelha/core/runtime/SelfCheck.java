@@ -106,7 +106,7 @@ final class SelfCheck {
     if (file.isViewUnsaved()) {
       found.add(
           FindingCode.VIEW_UNSAVED.advice(
-              "could not save the replica set of a lossless group, and would forget it in a restart",
+              "could not save what it knows of its groups' replicas, and would forget that in a restart",
               "free disk space or make %s writable, and send it SENTINEL FLUSHCONFIG; or use --state-dir"
                   .formatted(stateDirectory)));
     }

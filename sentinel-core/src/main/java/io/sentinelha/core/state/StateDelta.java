@@ -129,7 +129,8 @@ public record StateDelta(Epoch currentEpoch, List<Master> masters) {
         base.view(),
         base.role(),
         base.lineChange(),
-        base.stock());
+        base.stock(),
+        base.copies());
   }
 
   /** Masters that the base lacks are ignored. */

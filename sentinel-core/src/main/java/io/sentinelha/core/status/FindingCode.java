@@ -349,8 +349,8 @@ public enum FindingCode {
       "Give it a high `replica-priority` instead."),
   PRIORITIES_DIFFER(
       Section.SETUP,
-      "The preferred replica can be promoted although another has more writes.",
-      "If writes matter more, set `promotion-order offset`, or give all one priority."),
+      "Redis Sentinel can promote the preferred replica although another has more writes.",
+      "Give all replicas one priority, or replace Redis Sentinel."),
   ONE_HOST(
       Section.SETUP,
       "The master and all replicas that could replace it share a host.",
@@ -436,7 +436,7 @@ public enum FindingCode {
       "Update the file with `sentinel show-config`, and restart."),
   VIEW_UNSAVED(
       Section.PROCESS,
-      "It could not save the replica set of a lossless group.",
+      "It could not save which replicas are current, or the replica set of a lossless group.",
       "Make its state directory writable, and send it `SENTINEL FLUSHCONFIG`."),
   TLS_NAMES_UNCHECKED(
       Section.PROCESS,

@@ -1,5 +1,6 @@
 package io.sentinelha.core.config;
 
+import io.sentinelha.core.engine.CopyState;
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.DurableState.Peer;
 import io.sentinelha.core.engine.DurableState.Primary;
@@ -11,6 +12,7 @@ import io.sentinelha.quorum.Epoch;
 import io.sentinelha.quorum.view.View;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
@@ -169,6 +171,29 @@ public final class StateChanges {
                 p.view(),
                 p.role(),
                 Optional.of(line),
-                p.stock()));
+                p.stock(),
+                p.copies()));
+  }
+
+  static DurableState copies(DurableState state, String name, Map<Endpoint, CopyState> copies) {
+    return change(
+        state,
+        name,
+        p ->
+            new Primary(
+                p.name(),
+                p.address(),
+                p.configEpoch(),
+                p.leaderEpoch(),
+                p.settings(),
+                p.replicas(),
+                p.peers(),
+                p.pause(),
+                p.removals(),
+                p.view(),
+                p.role(),
+                p.lineChange(),
+                p.stock(),
+                copies));
   }
 }

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.sentinelha.core.config.directives.Directive;
 import io.sentinelha.core.config.directives.Directives;
+import io.sentinelha.core.engine.CopyState;
 import io.sentinelha.core.engine.Credentials;
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.DurableState.Peer;
@@ -149,6 +150,26 @@ class StateFileTest {
   }
 
   @Test
+  void theRecordOfTheCopiesIsSavedButFailsNoSave() throws Exception {
+    AtomicBoolean isFull = new AtomicBoolean(true);
+    ConfigFile file = withStateFileRefused(isFull::get);
+    Map<Endpoint, CopyState> copies =
+        Map.of(
+            new Endpoint("10.0.0.1", 6379),
+            CopyState.CURRENT,
+            new Endpoint("::1", 6380),
+            CopyState.GIVEN_UP);
+    DurableState state = StateChanges.copies(file.config().state(), "orders", copies);
+    assertThat(file.save(state).isSaved()).isTrue();
+    assertThat(file.isViewUnsaved()).isTrue();
+
+    isFull.set(false);
+    assertThat(file.save(state).isSaved()).isTrue();
+
+    assertThat(home.read().state().primaries().get(0).copies()).isEqualTo(copies);
+  }
+
+  @Test
   void theMarksOfAStockGroupAreSavedButFailNoSave() throws Exception {
     AtomicBoolean isFull = new AtomicBoolean(true);
     ConfigFile file = withStateFileRefused(isFull::get);
@@ -169,7 +190,8 @@ class StateFileTest {
             p.view(),
             p.role(),
             p.lineChange(),
-            memory);
+            memory,
+            p.copies());
     DurableState state =
         new DurableState(before.myId(), before.currentEpoch(), before.identity(), List.of(marked));
     assertThat(file.save(state).isSaved()).isTrue();

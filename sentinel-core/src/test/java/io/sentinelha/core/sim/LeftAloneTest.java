@@ -83,7 +83,7 @@ final class LeftAloneTest extends StockScenario {
   }
 
   @Test
-  void aFormerMasterIsDemotedIfItsSuccessorSynchronizedUnseen() {
+  void aFormerMasterIsSparedIfItsSuccessorWasNeverSeenInSync() {
     SimulatedDataServer former = start(1, SETTINGS);
     SimulatedDataServer successor = world.data(2);
     cutReplicas();
@@ -99,8 +99,10 @@ final class LeftAloneTest extends StockScenario {
     awaitMaster(successor, DELAY_MILLIS + 5 * FAILOVER_MILLIS);
 
     former.restart();
+    world.run(15_000);
 
-    world.runUntil("it replicates", former::isLinked, 15_000);
+    assertThat(former.isMaster()).isTrue();
+    assertThat(former.write(world.newWrite())).isEqualTo(SimulatedDataServer.WriteResult.WAITS);
   }
 
   @Test

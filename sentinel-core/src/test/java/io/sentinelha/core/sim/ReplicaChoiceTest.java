@@ -92,17 +92,23 @@ final class ReplicaChoiceTest {
 
   /** The partitioned replica reports its link as up all the time. */
   @ParameterizedTest
-  @CsvSource({"5000, 2000, 2", "5000, 30000, 3", "60000, 30000, 2"})
-  void priorityCountsOnlyWithinTheLagLimit(long limit, long partitionedMillis, int promoted) {
-    SimulationRun world = group(2, SETTINGS.withPriorityMaxLagMillis(limit));
+  @CsvSource({"2000, 2", "30000, 3"})
+  void aPreferredReplicaThatIsBehindTakesOverAfterTheFurthestOne(
+      long partitionedMillis, int forecast) {
+    SimulationRun world = group(2, SETTINGS);
     world.data(2).setPriority(1);
     world.run(11_000);
     world.network.cut(world.data(1), world.data(2));
     world.run(partitionedMillis);
-    assertThat(whatIf(world).promoted()).contains(world.data(promoted).address);
+    assertThat(whatIf(world).promoted()).contains(world.data(forecast).address);
+    int last = world.writes() - 1;
 
     world.data(1).kill();
 
-    world.runUntil("the failover", () -> world.allAgreeOn(world.data(promoted)), 10_000);
+    world.runUntil("the switchover", () -> world.allAgreeOn(world.data(2)), 15_000);
+    world.run(120_000);
+    assertThat(world.data(2).data().contains(last)).isTrue();
+    assertThat(world.data(2).promotions).isOne();
+    assertThat(world.data(3).promotions).isOne();
   }
 }

@@ -13,6 +13,7 @@ import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.MemoryUse;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.Role;
+import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.model.NodeSnapshot;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -830,7 +831,8 @@ public final class SimulatedDataServer extends SimulatedHost {
                 : AofState.NONE,
             hasSkippedCommands ? 1 : 0,
             OptionalLong.empty(),
-            memory.use(data.keys())),
+            memory.use(data.keys()),
+            uptimeMillis() <= Timings.RECONNECTED),
         replication.synchronizing(),
         Map.of(),
         replication.silent());

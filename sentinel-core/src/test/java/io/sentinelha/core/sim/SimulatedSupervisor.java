@@ -2,6 +2,7 @@ package io.sentinelha.core.sim;
 
 import io.sentinelha.core.engine.Account;
 import io.sentinelha.core.engine.ChannelKind;
+import io.sentinelha.core.engine.CopyReport;
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Endpoint;
@@ -530,6 +531,18 @@ public final class SimulatedSupervisor extends SimulatedSentinel {
                           send.masterId(),
                           reply instanceof EngineReply.OkWithMessage own
                               ? GroupSummary.parse(own.text())
+                              : Optional.empty())));
+      case LinkRequest.ReadCopies read ->
+          ask(
+              id -> new Event.CopiesAsked(id, read.name()),
+              reply ->
+                  from.toClient(
+                      new Event.CopiesAnswered(
+                          from.link(),
+                          attempt,
+                          read.masterId(),
+                          reply instanceof EngineReply.OkWithMessage own
+                              ? CopyReport.parse(own.text())
                               : Optional.empty())));
       case LinkRequest.TellRole tell ->
           ask(

@@ -203,7 +203,7 @@ final class WhatIfSimulationTest {
     assertThat(reasons.get(world.data(4).address)).startsWith("priority 200, the best one");
     assertThat(reasons.get(world.data(5).address)).startsWith("subjectively down");
     assertThat(reasons.get(world.data(6).address)).startsWith("not synchronized since");
-    assertThat(reasons.get(world.data(7).address)).startsWith("not within priority-max-lag");
+    assertThat(reasons.get(world.data(7).address)).startsWith("offset ");
     assertThat(forecast.replicas().stream().filter(r -> r.judgement() == Judgement.CHOSEN))
         .hasSize(1);
     assertThat(forecast.promoted()).isPresent();

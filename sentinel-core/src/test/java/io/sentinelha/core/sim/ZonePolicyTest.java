@@ -61,19 +61,22 @@ final class ZonePolicyTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"prefer, true", "require, false"})
-  void aLaggingReplicaIsNotPromotedForItsZone(String policy, boolean leavesZone) {
-    ZonedGroup group = group(policy, false).set("priority-max-lag", "1000");
+  @CsvSource({"prefer, 7000, true", "require, 27000, false"})
+  void aLaggingReplicaIsNotPromotedBeforeOneWithMoreData(
+      String policy, long lagMillis, boolean leavesZone) {
+    ZonedGroup group = group(policy, false);
     group.world.configureReplication(1_500, 300, 1_000);
     group.world.addClient(MASTER, true, 50);
     group.world.network.cut(group.server(1), group.server(2));
-    group.world.run(7_000);
+    group.world.run(lagMillis);
 
     group.server(1).kill();
+    long written = group.server(3).data().writes();
     group.world.run(10_000);
 
-    assertThat(group.server(2).isMaster()).isFalse();
-    assertThat(group.server(3).isMaster()).isEqualTo(leavesZone);
+    assertThat(group.server(3).promotions).isEqualTo(leavesZone ? 1 : 0);
+    assertThat(group.server(2).isMaster()).as("after a switchover").isEqualTo(leavesZone);
+    assertThat(group.server(3).data().writes()).isGreaterThanOrEqualTo(written);
   }
 
   @ParameterizedTest

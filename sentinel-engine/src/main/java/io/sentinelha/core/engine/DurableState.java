@@ -81,6 +81,7 @@ public record DurableState(
    * @param peers the other supervisors known to monitor this master
    * @param pause present while automatic failover is paused
    * @param view of its lossless group, once this supervisor has learned of one
+   * @param copies of the master and the replicas, as far as they are known
    */
   public record Primary(
       String name,
@@ -95,11 +96,13 @@ public record DurableState(
       Optional<View> view,
       SavedRole role,
       Optional<LineChange> lineChange,
-      StockMemory stock) {
+      StockMemory stock,
+      Map<Endpoint, CopyState> copies) {
     public Primary {
       replicas = List.copyOf(replicas);
       peers = List.copyOf(peers);
       removals = List.copyOf(removals);
+      copies = Collections.unmodifiableMap(new LinkedHashMap<>(copies));
     }
 
     /** The constructor of release 1.4.0. */
@@ -128,7 +131,8 @@ public record DurableState(
           view,
           role,
           Optional.empty(),
-          StockMemory.NONE);
+          StockMemory.NONE,
+          Map.of());
     }
 
     /** A master that has never been a standby or a source. */

@@ -74,7 +74,9 @@ public sealed interface Event
         Event.BarriersClosed,
         Event.ProxyCounts,
         Event.EvictionPolicySet,
-        Event.KeepCopy {
+        Event.KeepCopy,
+        Event.CopiesAsked,
+        Event.CopiesAnswered {
 
   /** The state is loaded and the listener is open. */
   record Started() implements Event {}
@@ -266,6 +268,10 @@ public sealed interface Event
   record SummaryAnswered(LinkId link, long attempt, long masterId, Optional<GroupSummary> summary)
       implements Event, OfMaster {}
 
+  /** The answer to {@link LinkRequest.ReadCopies}; empty when it was an error. */
+  record CopiesAnswered(LinkId link, long attempt, long masterId, Optional<CopyReport> report)
+      implements Event, OfMaster {}
+
   /** The answer to {@link LinkRequest.RemoveMember}. */
   record MemberRemoved(LinkId link, long attempt, Optional<String> error)
       implements Event, OfConnection {}
@@ -371,6 +377,9 @@ public sealed interface Event
 
   /** A peer sends its summary of a group, and asks for this supervisor's. */
   record SummaryReceived(long requestId, String name, GroupSummary summary) implements Event {}
+
+  /** A peer asks for this supervisor's record of a group's copies. */
+  record CopiesAsked(long requestId, String name) implements Event {}
 
   /** A peer sends its role record. */
   record RoleTold(long requestId, String name, RoleRecord record) implements Event {}

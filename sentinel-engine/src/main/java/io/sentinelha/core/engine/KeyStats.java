@@ -11,6 +11,7 @@ import java.util.OptionalLong;
  *     append-only file failed. A bundled replica stops there instead
  * @param unexpectedErrors how often that has happened since the process started
  * @param backlogStart the first offset of a replication backlog that has never been full
+ * @param hasJustStarted the process is as young as one that a supervisor has reconnected to at once
  */
 public record KeyStats(
     long expiring,
@@ -21,7 +22,8 @@ public record KeyStats(
     AofState aof,
     long unexpectedErrors,
     OptionalLong backlogStart,
-    MemoryUse memory) {
+    MemoryUse memory,
+    boolean hasJustStarted) {
 
   /** What the process loaded when it started, or in its last full sync. */
   public enum Load {
@@ -41,5 +43,6 @@ public record KeyStats(
           AofState.NONE,
           0,
           OptionalLong.empty(),
-          MemoryUse.UNKNOWN);
+          MemoryUse.UNKNOWN,
+          false);
 }

@@ -1,15 +1,15 @@
 package io.sentinelha.core.engine;
 
 /**
- * Why the supervisors do not make a node a replica of the master, as status reports it. {@code
- * RoleCommands} finds the reason, and also lists the passing obstacles that are not reported.
+ * Why the supervisors do not make a node a replica of the master: the refusals of {@code
+ * EraseGate}.
  */
 public enum LeftAlone {
   /** Until it replicates from the master, restarts or is empty, or its address is its own again. */
   UNRELATED("an unrelated server seems to have taken this address"),
 
-  /** Until it is empty, the master has all its data, or another such copy is promoted. */
-  ONLY_COPY("it has the group's data, and the master started without it"),
+  /** Until it is empty, the master has all its data, or an operator names the copy to keep. */
+  ONLY_COPY("it may have writes that the master lacks"),
 
   /** Until it rejoins the group, or the reset is completed and forgets it. */
   SPLIT_OFF("it has left the group, and SENTINEL RESET will forget it once the master is healthy"),

@@ -37,7 +37,8 @@ public sealed interface LinkRequest
         LinkRequest.ReadFsync,
         LinkRequest.SendSummary,
         LinkRequest.CloseBarriers,
-        LinkRequest.SetEvictionPolicy {
+        LinkRequest.SetEvictionPolicy,
+        LinkRequest.ReadCopies {
 
   record Ping() implements LinkRequest {}
 
@@ -210,4 +211,7 @@ public sealed interface LinkRequest
    * again which replicas count. Answered by {@code BarriersClosed}.
    */
   record CloseBarriers() implements LinkRequest {}
+
+  /** Ask a peer for its {@link CopyReport}. Answered by {@code CopiesAnswered}. */
+  record ReadCopies(long masterId, String name) implements LinkRequest {}
 }

@@ -238,7 +238,8 @@ public record NodeInfo(
         isFailingOver,
         keyStats,
         synchronizing,
-        rememberedViews);
+        rememberedViews,
+        silent);
   }
 
   private static final class Parser {
@@ -410,7 +411,8 @@ public record NodeInfo(
           new MemoryUse(
               count("maxmemory"),
               count("used_memory") - count("mem_not_counted_for_evict"),
-              text("maxmemory_policy")));
+              text("maxmemory_policy")),
+          number(text("uptime_in_seconds")).orElse(Long.MAX_VALUE) <= Timings.RECONNECTED / 1_000);
     }
 
     /**

@@ -22,11 +22,12 @@ import java.util.OptionalLong;
  * @param guard the min-replicas settings to enforce
  * @param notificationScript run on every event of level warning
  * @param reconfigScript run when the master's address changes
- * @param offsetFirst whether the replication offset outranks the priority in replica selection
+ * @param offsetFirst whether the replica with the most data stays the master, even if another is
+ *     preferred
  * @param failsOverAtOnce whether a forced failover skips the pause of writes
  * @param failoverCooldownMillis how long automatic failover is disabled after a failover; default 0
  * @param writeSafety the level of protection for acknowledged writes
- * @param priorityMaxLagMillis how far a replica may be behind the master for its priority to count
+ * @param priorityMaxLagMillis accepted and saved, but without effect
  * @param zones the zone policy, node zones and failback settings
  * @param postponesOnWrites whether a failover is postponed while replicas receive client writes
  * @param maxFailoverDelay as configured; see {@link #maxFailoverDelayMillis}

@@ -23,6 +23,9 @@ public final class Timings {
   /** Every supervisor has seen a change of its role by then, and the leader's hello about that. */
   public static final long ROLE_SEEN = 3 * WATCH_POLL / 2;
 
+  /** A supervisor has reached a restarted node by then, by that node's uptime in whole seconds. */
+  public static final long RECONNECTED = 3 * WATCH_POLL;
+
   /** One late reply does not make its INFO too old. */
   public static final long WATCHED_INFO_VALID = 5 * WATCH_POLL / 2;
 
@@ -31,6 +34,9 @@ public final class Timings {
 
   /** The pause of a master whose writes would be discarded. It is renewed when half has passed. */
   public static final long STALE_MASTER_PAUSE = 2 * ROLE_SEEN;
+
+  /** A replica that is further behind lacks more than the last writes, and is no longer current. */
+  public static final long LAST_WRITES = 5 * WATCH_POLL;
 
   // The election and the choice.
 

@@ -87,18 +87,12 @@ final class SetupFindings {
                                   r.address(), "CONFIG", "SET", "replica-priority", "1000"))
                           .toArray(ShellCommand[]::new))));
     }
-    boolean priorityDecides = !master.settings().offsetFirst() && !master.settings().isLossless();
-    if (priorityDecides && eligible.stream().map(NodeView::priority).distinct().count() > 1) {
+    if (commands.observed().isRedisSentinel()
+        && eligible.stream().map(NodeView::priority).distinct().count() > 1) {
       found.add(
-          commands.observed().isRedisSentinel()
-              ? FindingCode.PRIORITIES_DIFFER.advice(
-                  "priorities differ: the preferred replica is promoted, however many "
-                      + "writes it lacks",
-                  "give the replicas one priority. Sentinel HA passes over a replica that lags")
-              : FindingCode.PRIORITIES_DIFFER.advice(
-                  "priorities differ: within priority-max-lag, the preferred replica is promoted even if another has more writes",
-                  Remedy.of("if writes matter more")
-                      .withCommand(commands.set("promotion-order", "offset"))));
+          FindingCode.PRIORITIES_DIFFER.advice(
+              "priorities differ: the preferred replica is promoted, however many writes it lacks",
+              "give the replicas one priority. Sentinel HA first promotes the one with the most data"));
     }
     String host = master.address().host();
     if (!eligible.isEmpty()

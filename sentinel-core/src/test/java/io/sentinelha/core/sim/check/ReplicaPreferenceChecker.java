@@ -20,8 +20,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Checks the choice among replicas with the same history: the lower priority value wins, then the
- * higher offset. It uses the INFO replies that the leader received.
+ * Checks the choice among replicas with the same history: the higher offset wins, then the lower
+ * priority value. It uses the INFO replies that the leader received.
  *
  * @see ReplicationHistoryChecker
  */
@@ -97,25 +97,24 @@ public final class ReplicaPreferenceChecker implements SimulationObserver {
             .filter(node -> isLinkedLately(leader, master, node))
             .flatMap(node -> report(leader, master, node))
             .filter(r -> r.data.equals(chosenReport.data))
-            // The loss window checker limits how far priority may outweigh an offset.
-            .filter(
-                r -> r.offset >= chosenReport.offset || !master.eligibilityOf(other).isLagging())
-            // A planned failover does not give up writes for a priority.
-            .filter(r -> r.offset >= chosenReport.offset || !master.forced())
-            .ifPresent(r -> compare(leader + " chose " + chosen, chosenReport, other, r));
+            .filter(r -> r.offset >= chosenReport.offset)
+            .ifPresent(r ->
+                compare(leader + " chose " + chosen, chosenReport, other, r, !master.forced()));
       }
     }
   }
 
-  private void compare(String choice, Report chosen, NodeView other, Report report) {
+  private void compare(
+      String choice, Report chosen, NodeView other, Report report, boolean isOutage) {
     String how =
         choice + ": " + chosen + ", although " + other.address() + " is eligible: " + report;
     if (report.priority > 0 && report.priority < chosen.priority) {
       throw new InvariantViolation(world, "among equal data the smaller priority is promoted", how);
     }
-    if (report.priority == chosen.priority && report.offset > chosen.offset) {
-      throw new InvariantViolation(
-          world, "among equal priorities the greater offset is promoted", how);
+    if (report.priority > 0
+        && report.offset > chosen.offset
+        && (isOutage || report.priority == chosen.priority)) {
+      throw new InvariantViolation(world, "the greater offset is promoted", how);
     }
   }
 

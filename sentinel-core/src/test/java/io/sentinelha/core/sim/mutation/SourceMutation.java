@@ -349,10 +349,10 @@ record SourceMutation(
               "(r, c) -> -r.info().priority(),"),
           engine(
               "smallest offset wins",
-              "among equal priorities the greater offset is promoted",
+              "the greater offset is promoted",
               "failover.ReplicaSelection",
-              "(r, c) -> -r.offset(),",
-              "(r, c) -> r.offset(),"),
+              "? -ReplicaData.progress(r, c) : Long.MIN_VALUE",
+              "? Long.MIN_VALUE : 0"),
           engine(
               "former primary left alone",
               "who comes back as a primary is made a replica",

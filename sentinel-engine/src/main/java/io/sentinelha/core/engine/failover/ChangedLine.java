@@ -67,6 +67,7 @@ public record ChangedLine(EngineContext ctx, MonitoredMaster master) {
   private void follow(DataNode named) {
     master.events.publish(EventName.MONITOR_LINE_FOLLOWED, named);
     announceSwitch(named.address);
+    new Takeover(ctx, master).byLine(named);
     master.moveByLine(named.address);
     master.changeLine(Optional.empty());
   }
@@ -74,6 +75,7 @@ public record ChangedLine(EngineContext ctx, MonitoredMaster master) {
   private void goBack(DataNode ofMajority) {
     master.events.publish(EventName.MONITOR_LINE_OVERRULED);
     announceSwitch(ofMajority.address);
+    new Takeover(ctx, master).byPeer(ofMajority.address, false);
     master.moveTo(ofMajority.address);
   }
 

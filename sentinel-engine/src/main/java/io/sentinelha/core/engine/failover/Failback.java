@@ -65,7 +65,7 @@ public record Failback(EngineContext ctx, MonitoredMaster master) {
     TargetRequest request = TargetRequest.of(Optional.of(preferred.address), Waiver.ALL_CHECKS);
     SwitchoverPlan.of(request, SwitchoverFacts.unchecked(master.node().address))
         .target()
-        .ifPresent(new Switchover(ctx, master)::failBack);
+        .ifPresent(to -> new Switchover(ctx, master).moveTo(to, "failback"));
   }
 
   private FailbackState observe() {

@@ -22,6 +22,7 @@ public record MasterReelection(EngineContext ctx, MonitoredMaster master) {
 
   /** The attempt ends with a new configuration that names the same master. */
   public void won(Failover.Abortable stage) {
+    new Takeover(ctx, master).byOwnAttempt(stage, master.node());
     master.configEpoch = stage.epoch();
     master.scheduleSave();
     master.scheduleHellos();

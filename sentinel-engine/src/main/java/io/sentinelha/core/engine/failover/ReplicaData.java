@@ -1,6 +1,7 @@
 package io.sentinelha.core.engine.failover;
 
 import io.sentinelha.core.engine.History;
+import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.model.NodeSnapshot;
 import io.sentinelha.core.engine.model.SelectionContext;
 import java.util.Collections;
@@ -14,9 +15,9 @@ public final class ReplicaData {
   /** How a replica's data relates to the group's, the best first. */
   enum Lineage {
     SURVIVOR("has data that the master came back without"),
-    INCOMPLETE_SURVIVOR("has data that the master came back without, but is incomplete"),
+    /** It has loaded an append-only file, and no replica with a position was current. */
+    RELOADED("was in sync until the outage"),
     SHARED("has the master's data"),
-    INCOMPLETE("incomplete: it cannot run a command or function library of the master"),
     UNKNOWN("not certain that it has the master's data"),
     EMPTY("empty"),
     UNRELATED("an unrelated server seems to have taken its address");
@@ -55,16 +56,21 @@ public final class ReplicaData {
   static Lineage lineage(NodeSnapshot r, SelectionContext c) {
     if (!c.byRank()) {
       if (r.info().masterLostWrites()) {
-        return r.info().isIncomplete() ? Lineage.INCOMPLETE_SURVIVOR : Lineage.SURVIVOR;
+        return Lineage.SURVIVOR;
       }
       if (r.isUnrelated()) {
         return Lineage.UNRELATED;
       }
       if (r.data().progressIn(c.groupData()).isEmpty()) {
-        return r.data().isEmpty() && !wasGroupEmpty(c) ? Lineage.EMPTY : Lineage.UNKNOWN;
+        if (r.data().isEmpty() && !wasGroupEmpty(c)) {
+          return Lineage.EMPTY;
+        }
+        boolean isReloaded =
+            r.wasCurrent() && r.data().stats().isAppendOnly() && r.data().hasKeys();
+        return isReloaded && !c.summary().hasCurrentPosition() ? Lineage.RELOADED : Lineage.UNKNOWN;
       }
     }
-    return r.info().isIncomplete() ? Lineage.INCOMPLETE : Lineage.SHARED;
+    return Lineage.SHARED;
   }
 
   /** The master's last INFO may be seconds old, so the replicas count too. */
@@ -130,11 +136,13 @@ public final class ReplicaData {
         .reduce(r.progress(c.groupData(), c.byRank()), Math::max);
   }
 
-  /** Whether another replica has more, and this one is not known to be within priority-max-lag. */
+  /** Whether another replica has more, and this one may lack more than the last writes. */
   static boolean isLagging(NodeSnapshot r, SelectionContext c) {
-    if (isCurrent(r, c)) {
-      return false;
-    }
+    return !isCurrent(r, c) && isBehind(r, c);
+  }
+
+  /** Whether another replica has more of the same history. */
+  static boolean isBehind(NodeSnapshot r, SelectionContext c) {
     long own = progress(r, c);
     return c.summary().furthest().stream()
         .anyMatch(o -> progress(o, c) > own && areComparable(o, r, c));
@@ -149,7 +157,7 @@ public final class ReplicaData {
 
   private static boolean isCurrent(NodeSnapshot r, SelectionContext c) {
     long end = Math.min(r.info().receivedAt(), c.master().link().lastValidReply());
-    long earliest = end - c.settings().priorityMaxLagMillis();
+    long earliest = end - Timings.LAST_WRITES;
     OptionalLong complete =
         c.masterOffsets().completeUntil(r.data().history().map(History::id).orElse(""), r.offset());
     // The master's offset is sampled once per INFO period.

@@ -48,14 +48,7 @@ public abstract class ReplicaOfProtocol implements FailoverProtocol {
 
   @Override
   public boolean delaysSync(DataNode node, DataNode target) {
-    return mayHoldOnlyCopy(node, target)
-        || new ReleasedNodes(ctx, master).isUnread(node)
-        || answersWithError(node);
-  }
-
-  /** The other is empty, and this node has never reported its data, as when it hangs. */
-  private static boolean mayHoldOnlyCopy(DataNode node, DataNode target) {
-    return node.data().keys().isEmpty() && target.data().wasEmptied();
+    return new ReleasedNodes(ctx, master).isUnread(node) || answersWithError(node);
   }
 
   /**

@@ -40,6 +40,7 @@ public record ReplicaPromotion(EngineContext ctx, MonitoredMaster master) {
   }
 
   public void announceChoice(DataNode chosen) {
+    new PreferredSwitchover(ctx, master).chosen(chosen);
     chosen.beingPromoted(true);
     master.observer.selected(chosen);
     master.events.publish(EventName.SELECTED_SLAVE, chosen);
@@ -193,6 +194,7 @@ public record ReplicaPromotion(EngineContext ctx, MonitoredMaster master) {
       master.protocol().promotionConfirmed(awaiting);
       return;
     }
+    new Takeover(ctx, master).byOwnAttempt(awaiting, promoted);
     master.configEpoch = awaiting.epoch();
     Failover.Announced stage =
         master.advance(awaiting.toReconfiguring(master.scheduleSave(), ctx.now));

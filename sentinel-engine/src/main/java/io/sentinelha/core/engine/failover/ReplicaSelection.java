@@ -144,6 +144,25 @@ public final class ReplicaSelection {
               ReplicaSelection::hasWorseDataThanOtherZone,
               (r, c) -> ""));
 
+  private static final String INCOMPLETE =
+      "incomplete: it cannot run a command or function library of the master";
+
+  private static final Preference<Boolean> IS_COMPLETE =
+      new Preference<>((r, c) -> r.info().isIncomplete(), (r, best, c) -> INCOMPLETE);
+
+  private static final Preference<Boolean> FITS_MEMORY =
+      new Preference<>(MemoryFit::wouldEvict, (r, best, c) -> MemoryFit.describe(r));
+
+  private static final Preference<Boolean> IS_IN_ZONE =
+      new Preference<>((r, c) -> !ZoneRules.isPreferred(r, c), (r, best, c) -> zones(r, c));
+
+  private static final Preference<Integer> HAS_PRIORITY =
+      new Preference<>(
+          (r, c) -> r.info().priority(),
+          (r, best, c) ->
+              "priority %s, the best one has %s (lower first)"
+                  .formatted(r.info().priority(), best.info().priority()));
+
   /**
    * The table, part two: the first preference that distinguishes two replicas decides. Offsets are
    * comparable only within one replication history, so the lineage comes first.
@@ -170,25 +189,21 @@ public final class ReplicaSelection {
           new Preference<>(
               (r, c) -> !isSuccessor(r, c),
               (r, best, c) -> "a replica that was already promoted has all its data"),
-          // Zone and priority come after this row, so they decide only among current replicas.
+          // A working master gives its successor the last writes, but none that it has skipped.
           new Preference<>(
-              (r, c) ->
-                  c.offsetFirst() || ReplicaData.isLagging(r, c)
-                      ? -ReplicaData.progress(r, c)
-                      : Long.MIN_VALUE,
-              (r, best, c) ->
-                  (c.offsetFirst() ? "" : "not within priority-max-lag: ")
-                      + offsets(ReplicaData.progress(r, c), ReplicaData.progress(best, c))),
+              (r, c) -> c.occasion() == Occasion.PLANNED && r.info().isIncomplete(),
+              (r, best, c) -> INCOMPLETE),
+          // More data wins. All that follows only orders the replicas that have the same.
+          new Preference<>(
+              (r, c) -> hasLessData(r, c) ? -ReplicaData.progress(r, c) : Long.MIN_VALUE,
+              (r, best, c) -> offsets(ReplicaData.progress(r, c), ReplicaData.progress(best, c))),
+          IS_COMPLETE,
           new Preference<>(
               ReplicaData::weightOfDoubts,
               (r, best, c) -> data(r, c) + "; the best one: " + data(best, c)),
-          new Preference<>(MemoryFit::wouldEvict, (r, best, c) -> MemoryFit.describe(r)),
-          new Preference<>((r, c) -> !ZoneRules.isPreferred(r, c), (r, best, c) -> zones(r, c)),
-          new Preference<>(
-              (r, c) -> r.info().priority(),
-              (r, best, c) ->
-                  "priority %s, the best one has %s (lower first)"
-                      .formatted(r.info().priority(), best.info().priority())),
+          FITS_MEMORY,
+          IS_IN_ZONE,
+          HAS_PRIORITY,
           new Preference<>(
               (r, c) -> -r.offset(), (r, best, c) -> offsets(r.offset(), best.offset())),
           new Preference<>((r, c) -> r.info().runId().isEmpty(), (r, best, c) -> runIds(r, best)),
@@ -216,6 +231,26 @@ public final class ReplicaSelection {
     return best.stream().findFirst();
   }
 
+  /**
+   * The replica that would be a better master than the chosen one, once it has the same data. With
+   * {@code promotion-order offset}, the place of the master is not worth a switchover.
+   */
+  static Optional<NodeSnapshot> preferredTo(NodeSnapshot chosen, SelectionContext c) {
+    List<Preference<?>> preferences =
+        c.offsetFirst()
+            ? List.of(IS_COMPLETE, FITS_MEMORY)
+            : List.of(IS_COMPLETE, FITS_MEMORY, IS_IN_ZONE, HAS_PRIORITY);
+    List<NodeSnapshot> best =
+        c.replicas().stream()
+            .filter(r ->
+                r.equals(chosen) || (isEligible(r, c) && !r.isUnrelated() && !r.refusedPromotion()))
+            .toList();
+    for (Preference<?> preference : preferences) {
+      best = preference.best(best, c);
+    }
+    return best.contains(chosen) ? Optional.empty() : best.stream().min(order(c));
+  }
+
   public static boolean isEligible(NodeSnapshot replica, SelectionContext c) {
     return firstExclusion(replica, c).isEmpty();
   }
@@ -239,7 +274,11 @@ public final class ReplicaSelection {
     Optional<String> obstacle = whyIneligible(replica, c);
     return new Eligibility(
         obstacle,
-        ReplicaData.isLagging(replica, c),
+        ReplicaData.isLagging(replica, c)
+            || (replica.data().history().isEmpty()
+                && replica.data().hasKeys()
+                && !replica.wasCurrent()
+                && !c.settings().isLossless()),
         replica.info().inFullSync(),
         doubt == Doubt.NONE ? Optional.empty() : Optional.of(doubt.text),
         obstacle.isEmpty() || isEligible(replica, c.on(Occasion.FORCED)));
@@ -295,6 +334,16 @@ public final class ReplicaSelection {
     return new Exclusion(text, applies, figures, true);
   }
 
+  /** In a planned failover, a replica that is only slightly behind gets the rest. */
+  private static boolean mayCatchUp(SelectionContext c) {
+    return c.occasion() == Occasion.PLANNED && !c.offsetFirst();
+  }
+
+  private static boolean hasLessData(NodeSnapshot r, SelectionContext c) {
+    return c.offsetFirst()
+        || (mayCatchUp(c) ? ReplicaData.isLagging(r, c) : ReplicaData.isBehind(r, c));
+  }
+
   /** A lossless group stays unavailable instead of promoting a replica without its history. */
   private static boolean isTooDoubtful(NodeSnapshot r, SelectionContext c) {
     if (c.occasion() == Occasion.PLANNED) {
@@ -348,7 +397,10 @@ public final class ReplicaSelection {
       return "rank " + r.rank();
     }
     Doubt doubt = ReplicaData.doubt(r, c);
-    return doubt == Doubt.NONE ? lineage.text : doubt.text;
+    if (doubt != Doubt.NONE && lineage != Lineage.RELOADED) {
+      return doubt.text;
+    }
+    return r.info().isIncomplete() ? INCOMPLETE : lineage.text;
   }
 
   private static String zones(NodeSnapshot r, SelectionContext c) {

@@ -10,13 +10,11 @@ import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover.AwaitingPromotion;
 import io.sentinelha.core.engine.model.MonitoredMaster;
-import io.sentinelha.core.engine.model.ProvenanceRules;
 import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * The one place that makes a node a replica. It spares the nodes that are {@link LeftAlone}, and
- * waits in the cases of {@link #maySync}.
+ * The one place that makes a node a replica, which it does only if the {@link EraseGate} allows it.
  *
  * <p>The callers decide when a correction is due. They skip a node that an operator has detached
  * during a pause ({@link MonitoredMaster#isDetached}), and {@link RoleReconciler} also waits for a
@@ -26,32 +24,29 @@ public record RoleCommands(EngineContext ctx, MonitoredMaster master) {
 
   /** Why a node must not be made a replica of another; empty if it may. */
   public Optional<LeftAlone> whyLeftAlone(DataNode node, DataNode target) {
-    if (master.protocol().hasRanks()) {
-      // A view change knows whose data counts.
-      return master.topology.isAddressReassigned(node)
-          ? Optional.of(LeftAlone.UNRELATED)
-          : Optional.empty();
-    }
-    if (node.info().isReplica() && node.info().replicatesFrom(target.address)) {
-      return Optional.empty();
-    }
-    if (master.topology.isUnrelated(node)) {
-      return Optional.of(LeftAlone.UNRELATED);
-    }
-    if (master.topology.isSplitOff(node)) {
-      return Optional.of(LeftAlone.SPLIT_OFF);
-    }
-    if (new ChangedLine(ctx, master).spares(node)) {
-      return Optional.of(LeftAlone.IN_MONITOR_LINE);
-    }
-    return ProvenanceRules.holdsOnlyCopyFor(node, target)
-        ? Optional.of(LeftAlone.ONLY_COPY)
+    return verdict(node, target) instanceof EraseGate.Refusal refusal && !follows(node, target)
+        ? Optional.of(refusal.reason())
         : Optional.empty();
   }
 
   /** Whether a node may be made a replica of another now. Its next replies end any wait. */
   public boolean maySync(DataNode node, DataNode target) {
-    return !master.protocol().delaysSync(node, target) && whyLeftAlone(node, target).isEmpty();
+    if (master.protocol().delaysSync(node, target)) {
+      return false;
+    }
+    return follows(node, target)
+        || (verdict(node, target) instanceof EraseGate.Permit permit
+            && !(permit == EraseGate.Permit.LAST_WRITES
+                && new CopyQueries(ctx, master).awaitsReports()));
+  }
+
+  private EraseGate.Verdict verdict(DataNode node, DataNode target) {
+    return EraseGate.judge(new EraseFacts(ctx, master).of(node, target));
+  }
+
+  /** Such a node copies that master anyway, so the command erases nothing more. */
+  private static boolean follows(DataNode node, DataNode target) {
+    return node.info().isReplica() && node.info().replicatesFrom(target.address);
   }
 
   /**
@@ -70,7 +65,7 @@ public record RoleCommands(EngineContext ctx, MonitoredMaster master) {
     if (node.data().hasKeys()
         && !node.info().isReplica()
         && !node.data().sharesIdWith(master.node().data())) {
-      // It may be another application's server, which INFO cannot tell from a restarted replica.
+      // No position shows what it had, as after a start from an append-only file.
       master.events.publish(
           EventName.SLAVE_DATA_DISCARDED, node, " keys " + node.data().keys().orElse(0));
     }

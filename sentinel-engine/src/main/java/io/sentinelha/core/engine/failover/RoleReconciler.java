@@ -1,5 +1,6 @@
 package io.sentinelha.core.engine.failover;
 
+import io.sentinelha.core.engine.CopyState;
 import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.LeftAlone;
 import io.sentinelha.core.engine.LinkRequest;
@@ -11,6 +12,7 @@ import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover;
+import io.sentinelha.core.engine.model.GroupCopies;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import java.util.Optional;
 
@@ -64,7 +66,8 @@ public record RoleReconciler(EngineContext ctx, MonitoredMaster master) {
     boolean isMaster = node.role.reported == Role.PRIMARY;
     Optional<LeftAlone> leftAlone =
         new RoleCommands(ctx, master).whyLeftAlone(node, master.current());
-    if (master.isIdle() && !master.isDown() && node.leaveAlone(leftAlone)) {
+    boolean isJudged = !master.isDown() && !new CopyQueries(ctx, master).awaitsReports();
+    if (master.isIdle() && isJudged && node.leaveAlone(leftAlone)) {
       String reason = " reason=" + TextValidator.quoted(leftAlone.orElseThrow().text());
       master.events.publish(EventName.SLAVE_LEFT_ALONE, node, reason);
     }
@@ -90,12 +93,15 @@ public record RoleReconciler(EngineContext ctx, MonitoredMaster master) {
   /**
    * A former master that returns is paused and demoted early, to end the split brain. This
    * supervisor may have been partitioned itself, so a majority must confirm the configuration
-   * first.
+   * first. A node whose copy is spared stays paused, so that the two copies do not grow apart.
    */
   private void demote(DataNode node) {
     boolean isBack = node.role.returnedInRole && node.mayBeFormerMaster();
     long downAt = node.health.lastDownAt;
-    if (isBack && downAt != EngineTime.NEVER && !master.isDown() && isConfirmedSince(downAt)) {
+    boolean isSpared = node.leftAlone().equals(Optional.of(LeftAlone.ONLY_COPY));
+    if (((isBack && downAt != EngineTime.NEVER) || isSpared)
+        && !master.isDown()
+        && isConfirmedSince(downAt)) {
       pause(node);
     }
     long usualWait = helloWait();
@@ -120,14 +126,19 @@ public record RoleReconciler(EngineContext ctx, MonitoredMaster master) {
 
   /**
    * Whether a replica has named another master for a failover timeout, in which a leader may still
-   * reconfigure it; sooner if there was no leader, if it is down, or if an old fence was left
-   * behind.
+   * reconfigure it; sooner if there was no leader, if it is down, or if it has left this node
+   * behind: with an old fence, without a role, or for an operator to decide.
    */
   private boolean isAstray(DataNode node) {
     long timeout = master.settings().failoverTimeoutMillis();
     long usualWait = master.isMovedByLine() ? Math.min(timeout, helloWait()) : timeout;
     long fencedIn = node.info().fencedIn();
-    boolean isLeftOver = fencedIn != 0 && fencedIn < master.configEpoch.value();
+    boolean isLeftOver =
+        (fencedIn != 0 && fencedIn < master.configEpoch.value())
+            || new GroupCopies(master).stateOf(node) == CopyState.GIVEN_UP
+            || (node.isFenced()
+                && node.info().wasNeverSynced()
+                && isConfirmedSince(node.role.followsSince));
     long wait =
         master.isLastLeaderDown() || isLeftOver
             ? Math.min(usualWait, Timings.ROLE_SEEN)

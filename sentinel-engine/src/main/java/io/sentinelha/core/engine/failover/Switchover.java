@@ -71,9 +71,11 @@ public record Switchover(EngineContext ctx, MonitoredMaster master) {
         " reason=\"the master is stopping\"");
   }
 
-  /** Starts the switchover of a {@link Failback}, which has found the target eligible. */
-  void failBack(Endpoint to) {
-    String details = " to " + master.events.words(to) + " reason=\"failback\"";
+  /**
+   * Starts a switchover that no operator has requested. The caller has found the target eligible.
+   */
+  void moveTo(Endpoint to, String reason) {
+    String details = " to " + master.events.words(to) + " reason=\"" + reason + "\"";
     begin(FailoverReason.NO_CLIENT, Optional.of(to), Timings.UNATTENDED_SWITCH, details);
   }
 

@@ -6,6 +6,7 @@ import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.RestoredGroup;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.failover.RemovalTracker;
+import io.sentinelha.core.engine.failover.Takeover;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.ProtocolListener;
 import io.sentinelha.core.engine.standby.ModeRecords;
@@ -55,6 +56,7 @@ record GroupRestoration(EngineContext ctx, MonitoredMaster master) {
       master.observer.close("the nodes' volumes show another master");
       master.events.switched(old, to);
       master.events.reconfiguration(false, old, to).ifPresent(ctx::emit);
+      new Takeover(ctx, master).byPeer(to, false);
       master.moveTo(to);
     }
   }

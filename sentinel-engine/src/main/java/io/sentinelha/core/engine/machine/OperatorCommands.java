@@ -16,6 +16,7 @@ import io.sentinelha.core.engine.TextValidator;
 import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.engine.account.FailoverRecorder;
 import io.sentinelha.core.engine.context.EngineContext;
+import io.sentinelha.core.engine.failover.CopyQueries;
 import io.sentinelha.core.engine.failover.FailoverAbort;
 import io.sentinelha.core.engine.failover.FailoverPauses;
 import io.sentinelha.core.engine.failover.LeaderElection;
@@ -63,6 +64,9 @@ record OperatorCommands(EngineContext ctx, MasterRegistry registry) {
           find(e.requestId(), e.name())
               .ifPresent(
                   m -> m.protocolListeners().forEach(listener -> listener.summaryReceived(e)));
+      case Event.CopiesAsked e ->
+          find(e.requestId(), e.name())
+              .ifPresent(m -> new CopyQueries(ctx, m).answer(e.requestId()));
       case Event.ChangeGroupRole e ->
           findIdle(e.requestId(), e.name()).ifPresent(m -> new ModeChange(ctx, m).begin(e));
       case Event.ConsentGiven e ->

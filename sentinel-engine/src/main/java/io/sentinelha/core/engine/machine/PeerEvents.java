@@ -3,6 +3,7 @@ package io.sentinelha.core.engine.machine;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.context.EngineContext;
+import io.sentinelha.core.engine.failover.CopyQueries;
 import io.sentinelha.core.engine.failover.VoteHandler;
 import io.sentinelha.core.engine.model.MasterRegistry;
 import io.sentinelha.core.engine.model.MonitoredMaster;
@@ -69,6 +70,8 @@ record PeerEvents(EngineContext ctx, MasterRegistry registry, PeerSupervisor pee
       new ModeRecords(ctx, master).answered(state, e);
     } else if (event instanceof Event.SummaryAnswered e) {
       master.protocolListeners().forEach(listener -> listener.peerReplied(peer, e));
+    } else if (event instanceof Event.CopiesAnswered e) {
+      new CopyQueries(ctx, master).answered(state, e.report());
     } else if (event instanceof Event.IsDownFailed) {
       state.queryEnded();
     } else if (event instanceof Event.FailoversPaused e && e.accepted()) {

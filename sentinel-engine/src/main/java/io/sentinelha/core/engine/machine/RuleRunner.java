@@ -3,6 +3,8 @@ package io.sentinelha.core.engine.machine;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.TimerQueue.Schedulable;
 import io.sentinelha.core.engine.failover.ChangedLine;
+import io.sentinelha.core.engine.failover.CopyQueries;
+import io.sentinelha.core.engine.failover.CopyTracker;
 import io.sentinelha.core.engine.failover.DownQueries;
 import io.sentinelha.core.engine.failover.ElectionTrigger;
 import io.sentinelha.core.engine.failover.EvictionSuspension;
@@ -13,6 +15,7 @@ import io.sentinelha.core.engine.failover.FailoverStages;
 import io.sentinelha.core.engine.failover.IsolatedMaster;
 import io.sentinelha.core.engine.failover.LeaderElection;
 import io.sentinelha.core.engine.failover.OutdatedMaster;
+import io.sentinelha.core.engine.failover.PreferredSwitchover;
 import io.sentinelha.core.engine.failover.ProxyCoordinator;
 import io.sentinelha.core.engine.failover.RemovalHandler;
 import io.sentinelha.core.engine.failover.RemovalTracker;
@@ -68,6 +71,9 @@ record RuleRunner(EngineContext ctx, MasterRegistry registry) {
 
       new WritePause(ctx, master).run();
       master.protocol().maintain();
+      new CopyTracker(ctx, master).run();
+      new CopyQueries(ctx, master).run();
+      new PreferredSwitchover(ctx, master).run();
       new Failback(ctx, master).run();
       new ModeChange(ctx, master).run();
       new ElectionTrigger(ctx, master).run();

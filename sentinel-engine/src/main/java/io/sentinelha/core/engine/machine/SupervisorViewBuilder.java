@@ -1,5 +1,6 @@
 package io.sentinelha.core.engine.machine;
 
+import io.sentinelha.core.engine.CopyState;
 import io.sentinelha.core.engine.Eligibility;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.IgnoredHello;
@@ -21,6 +22,7 @@ import io.sentinelha.core.engine.failover.ProxyCoordinator;
 import io.sentinelha.core.engine.failover.ReplicaSelection;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover;
+import io.sentinelha.core.engine.model.GroupCopies;
 import io.sentinelha.core.engine.model.GroupMode;
 import io.sentinelha.core.engine.model.MasterRegistry;
 import io.sentinelha.core.engine.model.ModeState;
@@ -156,9 +158,13 @@ record SupervisorViewBuilder(EngineContext ctx, MasterRegistry registry) {
 
   private Map<Endpoint, LeftAlone> leftAlone(MonitoredMaster master) {
     Map<Endpoint, LeftAlone> reasons = new LinkedHashMap<>();
-    master
-        .replicas()
-        .forEach(r -> r.leftAlone().ifPresent(why -> reasons.put(ctx.announced(r.address), why)));
+    for (DataNode node : master.replicas()) {
+      // A start hook must know that a server is spared before that server runs.
+      boolean isSpared = node.isDown() && new GroupCopies(master).stateOf(node) == CopyState.SPARED;
+      node.leftAlone()
+          .or(() -> Optional.of(LeftAlone.ONLY_COPY).filter(any -> isSpared))
+          .ifPresent(why -> reasons.put(ctx.announced(node.address), why));
+    }
     return reasons.isEmpty() ? Map.of() : Collections.unmodifiableMap(reasons);
   }
 

@@ -9,6 +9,7 @@ import io.sentinelha.core.engine.NodeData;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.StandbyView;
+import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
@@ -36,6 +37,7 @@ public final class DataNode {
   public final ServerFence fence = new ServerFence();
   public final FileState file = new FileState();
   public final SkipCounter skips = new SkipCounter();
+  public final NodeCopy copy = new NodeCopy();
   public final GuardPoll guardPoll = new GuardPoll();
   public final StaleMasterPause pause = new StaleMasterPause();
   public final HelloSchedule hello = new HelloSchedule();
@@ -158,8 +160,7 @@ public final class DataNode {
   /** Logs the offset in the master's last INFO, dated by the request: the reply may be late. */
   public void logOffset() {
     long keptMillis =
-        group.settings.priorityMaxLagMillis()
-            + LOGGED_INFO_PERIODS * ctx.tuning.of(TunablePeriod.INFO_PERIOD);
+        Timings.LAST_WRITES + LOGGED_INFO_PERIODS * ctx.tuning.of(TunablePeriod.INFO_PERIOD);
     if (infoRequestedAt() != EngineTime.NEVER) {
       info.history().ifPresent(own -> offsets = offsets.with(own, infoRequestedAt(), keptMillis));
     }

@@ -31,6 +31,7 @@ import java.util.function.UnaryOperator;
  * @param promotedAt when this process was seen to change from replica to master; {@link
  *     EngineTime#NEVER} if it was not
  * @param synchronizing the attached replicas that await or receive a full sync
+ * @param silent the attached replicas that have missed an acknowledgement
  */
 public record LastInfo(
     long receivedAt,
@@ -60,7 +61,8 @@ public record LastInfo(
     boolean isReplica,
     NodeData data,
     long promotedAt,
-    List<Endpoint> synchronizing) {
+    List<Endpoint> synchronizing,
+    List<Endpoint> silent) {
 
   /**
    * The state of a full sync that a replica has not finished. The replica's INFO is not enough to
@@ -106,6 +108,7 @@ public record LastInfo(
           false,
           NodeData.UNKNOWN,
           EngineTime.NEVER,
+          List.of(),
           List.of());
 
   /** Whether the node tells how far its replication stream has come. */
@@ -165,7 +168,8 @@ public record LastInfo(
         reply.role().equals(Optional.of(Role.REPLICA)),
         isLossless && reply.linkDownSeconds() < 0 ? updated.trustingWrites(reply) : updated,
         isMaster && isSameProcess ? promoted : EngineTime.NEVER,
-        reply.synchronizing().stream().map(canonical).toList());
+        reply.synchronizing().stream().map(canonical).toList(),
+        reply.silent().stream().map(canonical).toList());
   }
 
   /** Whether a stock server was promoted with other data than this reply shows. */
@@ -196,18 +200,6 @@ public record LastInfo(
       }
     }
     return state == FullSync.NONE && reply.isSyncing() ? FullSync.REQUESTED : state;
-  }
-
-  /**
-   * Whether the replica synced after the earlier reply, and was then promoted. A promotion records
-   * the replica's offset, which only a sync moves.
-   */
-  boolean hasSyncedSince(LastInfo earlier) {
-    long inherited = history.map(own -> own.forkedAt() - 1).orElse(0L);
-    return earlier.isReplica
-        && !isReplica
-        && inherited > 0
-        && earlier.history.filter(own -> own.offset() != inherited).isPresent();
   }
 
   /** Whether it names this master, or did before its promotion. */
@@ -265,6 +257,7 @@ public record LastInfo(
         isReplica,
         data,
         promotedAt,
-        synchronizing);
+        synchronizing,
+        silent);
   }
 }

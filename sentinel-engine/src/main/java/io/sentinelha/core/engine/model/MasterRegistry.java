@@ -98,6 +98,7 @@ public final class MasterRegistry {
     masters.put(master.name, master);
     byId.put(master.id, master);
     from.replicas().forEach(master::addReplica);
+    new GroupCopies(master).restore(from.copies());
     from.peers().forEach(peer -> addPeer(master, peer.runId(), peer.address()));
     ctx.addressesChanged();
     master.scheduleEvaluation();

@@ -87,6 +87,7 @@ public final class MonitoredMaster extends Schedulable {
   public final PendingRequests requests = new PendingRequests();
 
   public FailbackState failback = FailbackState.NONE;
+  public Optional<PassedOver> passedOver = Optional.empty();
 
   /** When an operator last allowed a failover, by ending a pause or lowering the quorum. */
   public long resumedAt = EngineTime.NEVER;
@@ -626,7 +627,8 @@ public final class MonitoredMaster extends Schedulable {
         rememberedView,
         mode.saved(),
         lineChange,
-        stock.memory);
+        stock.memory,
+        new GroupCopies(this).known());
   }
 
   /** Throws if the state between two steps is impossible. */

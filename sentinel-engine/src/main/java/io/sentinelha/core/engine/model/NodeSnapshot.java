@@ -17,6 +17,7 @@ import io.sentinelha.quorum.view.Report;
  * @param isReassigned that is certain, by its host name or because it is in another monitored group
  * @param awaitsSource it belongs to a standby whose link is down, so it can neither sync nor be
  *     copied
+ * @param wasCurrent it was in sync when the master was last seen, and has kept that data
  */
 public record NodeSnapshot(
     Endpoint address,
@@ -31,7 +32,8 @@ public record NodeSnapshot(
     boolean isRequested,
     boolean isUnrelated,
     boolean isReassigned,
-    boolean awaitsSource) {
+    boolean awaitsSource,
+    boolean wasCurrent) {
 
   /** No server listens on port 0. Its own address would block a replica in a TLS 1.3 handshake. */
   public static final Endpoint NO_MASTER = new Endpoint("127.0.0.1", 0);
@@ -50,7 +52,8 @@ public record NodeSnapshot(
         true,
         isUnrelated,
         isReassigned,
-        awaitsSource);
+        awaitsSource,
+        wasCurrent);
   }
 
   public boolean isDown() {

@@ -29,6 +29,7 @@ public final class NodeSnapshots {
             .equals(Optional.of(node.address)),
         master.topology.isUnrelated(node),
         master.topology.isAddressReassigned(node),
-        master.mode.followsSource() && master.node().feed.filter(feed -> !feed.isUp()).isPresent());
+        master.mode.followsSource() && master.node().feed.filter(feed -> !feed.isUp()).isPresent(),
+        new GroupCopies(master).wasCurrent(node));
   }
 }

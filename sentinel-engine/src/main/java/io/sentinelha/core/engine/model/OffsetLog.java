@@ -35,6 +35,15 @@ public record OffsetLog(String stream, List<Sample> samples) {
     return new OffsetLog(master.id(), kept);
   }
 
+  /** The last offset that the master is known to have had at that time; 0 if there is none. */
+  public long offsetAt(long moment) {
+    return samples.stream()
+        .filter(sample -> sample.at <= moment)
+        .mapToLong(Sample::offset)
+        .max()
+        .orElse(0);
+  }
+
   /** The latest time up to which a replica is known to have all writes; empty if unknown. */
   public OptionalLong completeUntil(String replicaStream, long replicaOffset) {
     return samples.stream()

@@ -61,6 +61,7 @@ public final class PeerState {
   public final PeerDelivery removals = new PeerDelivery();
   public final ModeExchange mode = new ModeExchange();
   public final SummaryExchange summary = new SummaryExchange();
+  public final CopyExchange copies = new CopyExchange();
 
   PeerState(PeerSupervisor peer, long discoveredAt) {
     this.peer = peer;
@@ -194,6 +195,7 @@ public final class PeerState {
     removals.connectionRenewed();
     mode.connectionRenewed();
     summary.connectionRenewed();
+    copies.connectionRenewed();
   }
 
   /** Discards the answers about the former master. */

@@ -1,13 +1,11 @@
 package io.sentinelha.core.engine.model;
 
-import io.sentinelha.core.engine.Endpoint;
-
 /**
- * What this supervisor has seen of where a node's data came from. It decides whether the node may
- * be erased, and is not saved. {@link #after} has all transitions, and {@link ProvenanceRules}
- * finds the evidence for them in INFO replies and failovers.
+ * What this supervisor has seen of where a node's data came from. It decides whether the node
+ * belongs to the group, and is not saved. {@link #after} has all transitions, and {@link
+ * ProvenanceRules} finds the evidence for them in INFO replies and failovers.
  */
-record Provenance(Affiliation affiliation, Past past, Copy copy, Promotion promotion) {
+record Provenance(Affiliation affiliation, Past past, Start start) {
 
   /** Whether the server process was seen to belong to the group, or to belong elsewhere. */
   enum Affiliation {
@@ -26,17 +24,10 @@ record Provenance(Affiliation affiliation, Past past, Copy copy, Promotion promo
     MASTER
   }
 
-  enum Copy {
-    SHARED,
-    /** The master lacks its data, so it is left alone. */
-    ONLY
-  }
-
-  /** How a node that was last seen as an empty replica became a master. */
-  enum Promotion {
-    NONE_OR_EMPTY,
-    /** It had synced between that INFO and its promotion, so it may have the group's data. */
-    AFTER_UNSEEN_SYNC
+  /** Whether the process was seen to start empty, so that the group's clients wrote its keys. */
+  enum Start {
+    UNSEEN,
+    SEEN_EMPTY
   }
 
   enum Evidence {
@@ -46,40 +37,31 @@ record Provenance(Affiliation affiliation, Past past, Copy copy, Promotion promo
     RELATED_TO_MASTER,
     /** It has other data, and replicates from or to a server that the group does not know. */
     LINKED_ELSEWHERE,
-    /** It shows neither of these. */
+    /** It is a master without replicas, and without any trace of the group's data. */
+    HAS_OTHER_DATA,
+    /** It shows none of these. */
     NO_RELATION_SHOWN,
     /** It was discovered after an election, whose leader may have promoted it. */
     DISCOVERED_AFTER_ELECTION,
     CHOSEN_AS_MASTER,
-    /** The master started empty, or was promoted without this node's data. */
-    MASTER_LACKS_ITS_DATA,
-    /** It has lost its data, or the master has all of it. */
-    NOTHING_TO_LOSE,
-    SYNCED_JUST_BEFORE_PROMOTION,
-    REPORTED_REPLICA_ROLE
+    /** It has no keys, or has just started without any. */
+    SEEN_EMPTY
   }
 
   static final Provenance NONE =
-      new Provenance(Affiliation.UNKNOWN, Past.NEVER_MASTER, Copy.SHARED, Promotion.NONE_OR_EMPTY);
+      new Provenance(Affiliation.UNKNOWN, Past.NEVER_MASTER, Start.UNSEEN);
 
   Provenance after(Evidence evidence) {
     return switch (evidence) {
-      // The copy stays: the new process may have loaded it from disk.
       case RESTARTED ->
           new Provenance(
-              Affiliation.UNKNOWN,
-              past == Past.MASTER ? past : Past.NEVER_MASTER,
-              copy,
-              Promotion.NONE_OR_EMPTY);
+              Affiliation.UNKNOWN, past == Past.MASTER ? past : Past.NEVER_MASTER, Start.UNSEEN);
       case RELATED_TO_MASTER -> with(Affiliation.MEMBER);
-      case LINKED_ELSEWHERE -> with(Affiliation.UNRELATED);
+      case LINKED_ELSEWHERE, HAS_OTHER_DATA -> with(Affiliation.UNRELATED);
       case NO_RELATION_SHOWN -> with(Affiliation.UNKNOWN);
       case DISCOVERED_AFTER_ELECTION -> with(Past.UNKNOWN);
       case CHOSEN_AS_MASTER -> with(Past.MASTER);
-      case MASTER_LACKS_ITS_DATA -> with(Copy.ONLY);
-      case NOTHING_TO_LOSE -> with(Copy.SHARED);
-      case SYNCED_JUST_BEFORE_PROMOTION -> with(Promotion.AFTER_UNSEEN_SYNC);
-      case REPORTED_REPLICA_ROLE -> with(Promotion.NONE_OR_EMPTY);
+      case SEEN_EMPTY -> new Provenance(affiliation, past, Start.SEEN_EMPTY);
     };
   }
 
@@ -91,41 +73,16 @@ record Provenance(Affiliation affiliation, Past past, Copy copy, Promotion promo
     return affiliation == Affiliation.UNRELATED;
   }
 
-  boolean holdsOnlyCopy() {
-    return copy == Copy.ONLY;
-  }
-
-  boolean hasSyncedUnseen() {
-    return promotion == Promotion.AFTER_UNSEEN_SYNC;
-  }
-
   /** Whether clients that missed a failover may take the node for the master. */
   boolean mayBeFormerMaster() {
     return past != Past.NEVER_MASTER || isMember();
   }
 
-  /** For the node at this address, with its last INFO. */
-  void checkInvariants(Endpoint node, LastInfo info, boolean isMaster) {
-    Invariants.require(!holdsOnlyCopy() || !isMaster, "the master holds no only copy", node);
-    Invariants.require(
-        !holdsOnlyCopy() || !info.data().isEmpty(), "an empty node holds no only copy", node);
-    Invariants.require(
-        !hasSyncedUnseen() || !info.isReplica(), "only a promoted node has synced unseen", node);
-  }
-
   private Provenance with(Affiliation next) {
-    return new Provenance(next, past, copy, promotion);
+    return new Provenance(next, past, start);
   }
 
   private Provenance with(Past next) {
-    return new Provenance(affiliation, next, copy, promotion);
-  }
-
-  private Provenance with(Copy next) {
-    return new Provenance(affiliation, past, next, promotion);
-  }
-
-  private Provenance with(Promotion next) {
-    return new Provenance(affiliation, past, copy, next);
+    return new Provenance(affiliation, next, start);
   }
 }

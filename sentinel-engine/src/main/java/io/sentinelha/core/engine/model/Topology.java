@@ -221,6 +221,11 @@ public final class Topology {
     return false;
   }
 
+  /** Whether this replica has data that the master has restarted without. */
+  public boolean provesLoss(DataNode replica) {
+    return !master.info().isLoading() && !isUnrelated(replica) && provenance().provesLoss(replica);
+  }
+
   /** Without a successor that has the data, pausing the master would only add an outage. */
   private boolean couldTakeOver(DataNode replica, long since) {
     LastInfo info = replica.info();
@@ -282,7 +287,6 @@ public final class Topology {
     if (info.replicationUp() && node.data().hasIdOf(master.data())) {
       master.restartTracker.replicaSynced(node.address);
     }
-    provenance.compareData(node, before);
   }
 
   /**
@@ -329,9 +333,6 @@ public final class Topology {
   void checkInvariants() {
     Invariants.require(!replicas.containsKey(master.address), "the master is no replica", master);
     Invariants.require(!master.isReleased(), "the master is not released", master);
-    for (DataNode node : nodes()) {
-      node.provenance().checkInvariants(node.address, node.info(), node == master);
-    }
   }
 
   /** Closes every link to the data nodes. */
@@ -352,7 +353,7 @@ public final class Topology {
   void moveTo(Endpoint to) {
     DataNode former = master;
     DataNode next = replica(to).orElseGet(() -> create(to, Role.PRIMARY));
-    provenance().masterWillBe(next);
+
     next.releasedAt = EngineTime.NEVER;
     master = next;
     group.master = to;

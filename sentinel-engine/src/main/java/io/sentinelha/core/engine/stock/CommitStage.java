@@ -10,6 +10,7 @@ import io.sentinelha.core.engine.failover.MasterReelection;
 import io.sentinelha.core.engine.failover.ReplicaPromotion;
 import io.sentinelha.core.engine.failover.ReplicaReconfiguration;
 import io.sentinelha.core.engine.failover.RoleCommands;
+import io.sentinelha.core.engine.failover.Takeover;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.Failover.AwaitingPromotion;
@@ -30,16 +31,18 @@ record CommitStage(EngineContext ctx, MonitoredMaster master) {
 
   /** The master stays, or the chosen server is promoted only after the commit. */
   void begin(FencingServers stage, DataNode chosen) {
-    long version = configure(stage.epoch(), chosen);
+    long version = configure(stage, chosen);
     master.advance(stage.toCommitting(chosen, version, ctx.now));
   }
 
   void begin(AwaitingPromotion stage) {
-    long version = configure(stage.epoch(), stage.chosen());
+    long version = configure(stage, stage.chosen());
     promoted(master.advance(stage.toCommitting(version, ctx.now)));
   }
 
-  private long configure(Epoch epoch, DataNode chosen) {
+  private long configure(Failover.Active stage, DataNode chosen) {
+    Epoch epoch = stage.epoch();
+    new Takeover(ctx, master).byOwnAttempt(stage, chosen);
     new ReplicaSetProposals(ctx, master).propose(epoch, chosen);
     master.configEpoch = epoch;
     master.remember(

@@ -7,6 +7,7 @@ import io.sentinelha.core.engine.failover.Assessor;
 import io.sentinelha.core.engine.failover.FailoverAbort;
 import io.sentinelha.core.engine.failover.ReplicaPromotion;
 import io.sentinelha.core.engine.failover.ReplicaSelection;
+import io.sentinelha.core.engine.failover.Takeover;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover.FencingServers;
 import io.sentinelha.core.engine.model.Failover.Selecting;
@@ -178,6 +179,7 @@ record FenceStage(EngineContext ctx, MonitoredMaster master) {
   }
 
   private void promoteUnproven(FencingServers stage, Facts facts, DataNode chosen) {
+    new Takeover(ctx, master).spareAbsentNodes();
     int witnesses = (int) facts.fencedMembers().stream().filter(Server::isWitness).count();
     new ReplicaPromotion(ctx, master)
         .warnUnsafe(

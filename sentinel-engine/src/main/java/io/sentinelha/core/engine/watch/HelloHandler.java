@@ -11,6 +11,7 @@ import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.failover.RemovalTracker;
+import io.sentinelha.core.engine.failover.Takeover;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.ElectionTimer;
 import io.sentinelha.core.engine.model.GroupMode;
@@ -258,6 +259,7 @@ public record HelloHandler(EngineContext ctx, MasterRegistry registry) {
 
   private void adoptConfiguration(
       MonitoredMaster master, PeerSupervisor from, Endpoint to, Epoch config) {
+    new Takeover(ctx, master).byPeer(to, !config.isAfter(master.votes.epoch()));
     master.configEpoch = config;
     master.protocolListeners().forEach(ProtocolListener::configurationAdopted);
     master.scheduleSave();

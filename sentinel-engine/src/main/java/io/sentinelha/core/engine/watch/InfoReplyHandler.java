@@ -8,6 +8,7 @@ import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
+import io.sentinelha.core.engine.failover.CopyTracker;
 import io.sentinelha.core.engine.failover.RemovalTracker;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.LastInfo;
@@ -40,6 +41,7 @@ public record InfoReplyHandler(EngineContext ctx, MonitoredMaster master) {
       node.logOffset();
       new GuardEnforcer(ctx, master).infoReceived();
     }
+    new CopyTracker(ctx, master).infoReceived(node, before);
     master.protocolListeners().forEach(listener -> listener.infoProcessed(node));
 
     if (node.blocksHellos() && !node.hello.isIdle()) {

@@ -367,7 +367,8 @@ final class ReplicaSelectionTest {
   }
 
   @Test
-  void offsetOutranksPriorityIfConfigured() {
+  void offsetOutranksPriorityInASwitchoverOnlyIfConfigured() {
+    occasion = Occasion.PLANNED;
     DataNode preferred =
         replica(r -> {
           r.priority = 1;
@@ -381,7 +382,20 @@ final class ReplicaSelectionTest {
   }
 
   @Test
-  void priorityCountsOnlyWithinTheLagLimit() {
+  void moreDataOutranksPriorityInAnOutage() {
+    replica(r -> {
+      r.priority = 1;
+      r.offset = 799;
+    });
+    DataNode further = replica(r -> {});
+
+    assertThat(verdicts().get(0).replica()).isEqualTo(further.address);
+    assertThat(passedOver()).isEqualTo("offset 799, the best one has 800: 1 bytes more");
+  }
+
+  @Test
+  void aSwitchoverPrefersOnlyAReplicaThatIsCurrent() {
+    occasion = Occasion.PLANNED;
     DataNode preferred =
         replica(r -> {
           r.priority = 1;
@@ -394,9 +408,7 @@ final class ReplicaSelectionTest {
     for (OffsetLog log : List.of(sampled(earliest - 1, 700), sampled(NOW, 701), OffsetLog.EMPTY)) {
       masterOffsets = log;
       assertThat(verdicts().get(0).replica()).isEqualTo(further.address);
-      assertThat(passedOver())
-          .isEqualTo(
-              "not within priority-max-lag: offset 700, the best one has 800: 100 bytes more");
+      assertThat(passedOver()).isEqualTo("offset 700, the best one has 800: 100 bytes more");
     }
   }
 

@@ -4,14 +4,11 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sentinelha.core.engine.DurableState;
-import io.sentinelha.core.engine.Endpoint;
-import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.Removal;
 import io.sentinelha.core.engine.account.FailoverRecorder;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.machine.EngineFixture;
 import io.sentinelha.core.engine.machine.Protocols;
-import io.sentinelha.core.engine.model.Provenance.Evidence;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
@@ -23,8 +20,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Each invariant of the model notices the state that it rules out. */
 final class InvariantsTest {
 
-  private static final Endpoint REPLICA = new Endpoint("10.0.0.2", 6379);
-
   static Stream<Arguments> impossibleStates() {
     return Stream.of(
         state("only a master that is down has an outage", MonitoredMaster::beginOutage),
@@ -33,14 +28,6 @@ final class InvariantsTest {
         state("a delay begins within its outage", m -> down(m).beginDelay(4)),
         state("the master is not released", m -> m.node().releasedAt = 1),
         state("the master is no replica", m -> m.topology.addReplica(m.address(), false)),
-        state(
-            "the master holds no only copy", m -> m.node().observe(Evidence.MASTER_LACKS_ITS_DATA)),
-        state(
-            "an empty node holds no only copy",
-            m -> emptyReplica(m).observe(Evidence.MASTER_LACKS_ITS_DATA)),
-        state(
-            "only a promoted node has synced unseen",
-            m -> emptyReplica(m).observe(Evidence.SYNCED_JUST_BEFORE_PROMOTION)),
         state("a removal is in one stage", InvariantsTest::beginBothStagesOfARemoval));
   }
 
@@ -67,13 +54,6 @@ final class InvariantsTest {
     master.node().health.wentDown(5);
     master.beginOutage();
     return master.outage();
-  }
-
-  private static DataNode emptyReplica(MonitoredMaster master) {
-    master.addReplica(REPLICA);
-    DataNode replica = master.replica(REPLICA).orElseThrow();
-    master.topology.applyInfo(replica, NodeInfo.parse("role:slave\r\n# Keyspace\r\n"), 1);
-    return replica;
   }
 
   private static void beginBothStagesOfARemoval(MonitoredMaster master) {

@@ -24,7 +24,8 @@ final class SkipCounterTest {
         AofState.NONE,
         errors,
         backlogStart,
-        MemoryUse.UNKNOWN);
+        MemoryUse.UNKNOWN,
+        false);
   }
 
   private void see(long errors) {

@@ -70,7 +70,7 @@ final class AddressReuseTest {
     failLookup(MASTER);
     failLookup(REPLICA);
 
-    keepReporting(NEW_MASTER, "run_id:d\r\nrole:master");
+    keepReporting(NEW_MASTER, "run_id:d\r\nrole:master\r\n# Keyspace");
 
     assertThat(subject.master().node().isDown()).isFalse();
     assertThat(subject.announced()).anyMatch(line -> line.startsWith("+convert-to-slave"));

@@ -80,16 +80,12 @@ final class OnlyCopyTest {
 
   /**
    * The replica is seen empty at offset 500. The master restarts, and the replica is promoted at
-   * the given offset. A higher one shows that it has synced in between.
+   * the given offset. The former master has taken a write since, and no peer has a record of it.
    */
   @ParameterizedTest
-  @CsvSource({
-    "true, b, 800, false", "false, b, 800, false",
-    "true, a, 800, false", "false, a, 800, false",
-    "true, a, 500, true", "false, a, 500, true"
-  })
-  void aSyncJustBeforeThePromotionLeavesNoOnlyCopy(
-      boolean isHelloFirst, String previousId, int offset, boolean isLeftAlone) {
+  @CsvSource({"true, a, 800", "false, a, 800", "true, a, 500", "false, a, 500"})
+  void aReplicaThatWasLastSeenEmptyIsNotTakenForCurrent(
+      boolean isHelloFirst, String previousId, int offset) {
     subject.connect(EngineFixture.MASTER);
     reports(EngineFixture.MASTER, MASTER + "run_id:1 master_replid:a master_repl_offset:800", 50);
     subject.connect(REPLICA);
@@ -104,7 +100,7 @@ final class OnlyCopyTest {
     var hello = new Event.HelloTold("10.0.1.2,26379," + "b".repeat(40) + ",1,p,10.0.0.2,6379,1");
 
     if (!isHelloFirst) {
-      reports(REPLICA, promoted, isLeftAlone ? 1 : 50);
+      reports(REPLICA, promoted, offset < 800 ? 1 : 50);
     }
     subject.feed(hello);
     reports(REPLICA, promoted, 50);
@@ -115,8 +111,7 @@ final class OnlyCopyTest {
         51);
 
     assertThat(subject.master().node().address()).isEqualTo(REPLICA);
-    assertThat(subject.master().leftAlone().containsKey(EngineFixture.MASTER))
-        .isEqualTo(isLeftAlone);
+    assertThat(subject.master().leftAlone()).containsKey(EngineFixture.MASTER);
   }
 
   /** The master restarts empty while the other replica, which has the data, is away. */

@@ -1,0 +1,206 @@
+package io.sentinelha.core.engine.failover;
+
+import io.sentinelha.core.engine.CopyState;
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.KeyStats;
+import io.sentinelha.core.engine.NodeData;
+import io.sentinelha.core.engine.Timings;
+import io.sentinelha.core.engine.context.EngineContext;
+import io.sentinelha.core.engine.model.DataNode;
+import io.sentinelha.core.engine.model.GroupCopies;
+import io.sentinelha.core.engine.model.LastInfo;
+import io.sentinelha.core.engine.model.MonitoredMaster;
+import java.util.HashSet;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Set;
+
+/**
+ * Keeps each node's {@link CopyState} between changes of the master; {@link Takeover} sets it at
+ * such a change. Only a working master shows that a replica has fallen behind, so the states stay
+ * as they are during an outage.
+ */
+public record CopyTracker(EngineContext ctx, MonitoredMaster master) {
+
+  /** Whether the states must show that a master is current. In a lossless group, its proof does. */
+  boolean isNeeded() {
+    return !master.protocol().attemptsStopWrites();
+  }
+
+  /** Asks the master about a current replica that has gone, before its next regular INFO. */
+  public void run() {
+    if (!master.isIdle() || master.isDown()) {
+      return;
+    }
+    for (DataNode replica : master.replicas()) {
+      if ((replica.isDown() || replica.link.isRefused()) && isCurrent(replica)) {
+        master.node().pollInfo(Timings.WATCH_POLL);
+      }
+    }
+  }
+
+  /** Applies a node's INFO. */
+  public void infoReceived(DataNode node, LastInfo before) {
+    if (node.info().isLoading()) {
+      return;
+    }
+    boolean isEmptied = node.info().isReplica() && node.data().wasEmptied();
+    if ((hasRestartedWithLess(node, before.data()) || isEmptied) && isCurrent(node)) {
+      copies().set(node, CopyState.COVERED);
+    }
+    if (node != master.current()) {
+      replicaReported(node);
+    } else if (master.isIdle() && node.countsAsMaster()) {
+      masterReported(node);
+    }
+    (node == master.node() ? master.replicas() : List.of(node)).forEach(this::compareWithRestart);
+  }
+
+  /** A replica can prove a loss that the master's own replies did not show. */
+  private void compareWithRestart(DataNode replica) {
+    DataNode node = master.node();
+    if (master.current() != node
+        || copies().stateOf(replica) == CopyState.SPARED
+        || !master.topology.provesLoss(replica)) {
+      return;
+    }
+    if (isNeeded()) {
+      copies().set(node, CopyState.COVERED);
+    } else if (replica.hasKeysUnlike(node) && !node.info().isReplica()) {
+      // A master without a role is compared with all servers, and may rightly lack deleted keys.
+      copies().set(replica, CopyState.SPARED);
+    }
+  }
+
+  private boolean hasRestartedWithLess(DataNode node, NodeData had) {
+    String earlier = node.copy.processSeen(node.info().runId());
+    boolean isNew =
+        earlier.isEmpty()
+            ? node != master.node() && node.info().wasNeverSynced()
+            : !earlier.equals(node.info().runId());
+    if (!isNew || !isNeeded()) {
+      return false;
+    }
+    NodeData data = node.data();
+    OptionalLong progress = data.progressIn(had);
+    if (progress.isPresent()) {
+      return progress.getAsLong() < had.offset();
+    }
+    // An append-only file has no position, but gets every write.
+    boolean hasLoadedLog = data.stats().isAppendOnly() && data.stats().load() == KeyStats.Load.DATA;
+    return !had.isEmpty() && !(hasLoadedLog && data.hasKeys());
+  }
+
+  private void replicaReported(DataNode replica) {
+    DataNode current = master.current();
+    CopyState state = copies().stateOf(replica);
+    boolean hasCaughtUp =
+        replica.info().isReplica()
+            && !current.info().isReplica()
+            && replica.data().hasIdOf(current.data())
+            && replica.data().offset() >= current.data().offset();
+    if (hasCaughtUp && isNeeded()) {
+      inSync(replica);
+    } else if ((state == CopyState.SPARED
+            || (state == CopyState.UNKNOWN && isNeeded() && !replica.info().isReplica()))
+        && EraseFacts.position(replica, current) != EraseGate.Position.NOT_CONTAINED) {
+      copies().set(replica, CopyState.COVERED);
+    }
+  }
+
+  private void masterReported(DataNode node) {
+    if (!isNeeded()) {
+      return;
+    }
+    if (copies().stateOf(node) == CopyState.UNKNOWN) {
+      copies().set(node, CopyState.CURRENT);
+    } else if (node.info().isSettled()) {
+      acceptMastersData();
+    }
+    Listing listing = new Listing(node.info());
+    List<DataNode> inSync = master.replicas().stream().filter(r -> isInSync(r, listing)).toList();
+    inSync.forEach(this::inSync);
+    if (!isCurrent(node)) {
+      return; // The replicas still have what the master has lost.
+    }
+    Set<DataNode> synced = Set.copyOf(inSync);
+    for (DataNode replica : master.replicas()) {
+      long millis = replica.copy.outOfSyncMillis(synced.contains(replica), ctx.now);
+      // A master without any replica may just be failing, and a guard stops it within its bound.
+      boolean isBehind =
+          synced.isEmpty()
+              ? millis > Timings.LAST_WRITES && takesWritesAlone(node)
+              : !synced.contains(replica);
+      if (copies().stateOf(replica) == CopyState.UNKNOWN
+          ? listing.attached.contains(listedAs(replica))
+          : isBehind && isCurrent(replica)) {
+        copies().set(replica, CopyState.COVERED);
+      }
+    }
+  }
+
+  /** A standby's head loses its replicas together with its source. */
+  private boolean takesWritesAlone(DataNode node) {
+    return node.info().goodReplicas() < 0 && node.feed.filter(feed -> !feed.isUp()).isEmpty();
+  }
+
+  /** The replicas in the master's INFO, as sets, since a group can have hundreds. */
+  private record Listing(Set<Endpoint> attached, Set<Endpoint> stalled) {
+    Listing(LastInfo info) {
+      this(new HashSet<>(info.attached()), new HashSet<>(info.synchronizing()));
+      stalled.addAll(info.silent());
+    }
+  }
+
+  /** The master does not list a replica of a replica, so that one's own INFO must do. */
+  private boolean isInSync(DataNode replica, Listing listing) {
+    LastInfo info = replica.info();
+    boolean hasHistory = replica.data().hasIdOf(master.node().data());
+    boolean isLinked =
+        listing.attached.contains(listedAs(replica))
+            ? !listing.stalled.contains(listedAs(replica))
+            : hasHistory && info.isLinked() && replica.isReachable() && !replica.followsMaster();
+    boolean isLagging =
+        hasHistory
+            && master.node().offsets().offsetAt(info.receivedAt() - Timings.LAST_WRITES)
+                > info.offset();
+    return isLinked && !isLagging;
+  }
+
+  private Endpoint listedAs(DataNode replica) {
+    return replica.listedAs.map(master.topology::canonicalAddress).orElse(replica.address);
+  }
+
+  private void inSync(DataNode replica) {
+    replica.copy.outOfSyncMillis(true, ctx.now);
+    // A copy of a master that has lost data is no better than that master.
+    copies().set(replica, isCurrent(master.current()) ? CopyState.CURRENT : CopyState.COVERED);
+    if (!isCurrent(master.current()) && master.replicas().stream().noneMatch(this::isCurrent)) {
+      acceptMastersData();
+    }
+  }
+
+  /**
+   * A master that restarted with less data has stayed, so the group goes on from that data. The
+   * nodes that have not copied it may be the only ones with the rest.
+   */
+  private void acceptMastersData() {
+    DataNode node = master.node();
+    if (copies().stateOf(node) != CopyState.COVERED || !master.isIdle() || master.isDown()) {
+      return;
+    }
+    copies().set(node, CopyState.CURRENT);
+    for (DataNode replica : master.replicas()) {
+      boolean hasCopied = replica.info().isLinked() && replica.data().hasIdOf(node.data());
+      copies().set(replica, hasCopied ? CopyState.CURRENT : CopyState.SPARED);
+    }
+  }
+
+  private boolean isCurrent(DataNode node) {
+    return copies().stateOf(node) == CopyState.CURRENT;
+  }
+
+  private GroupCopies copies() {
+    return new GroupCopies(master);
+  }
+}

@@ -1,0 +1,80 @@
+package io.sentinelha.core.engine.model;
+
+import io.sentinelha.core.engine.CopyState;
+import io.sentinelha.core.engine.Endpoint;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * The {@link CopyState} of each node of a group, by this supervisor's record and its peers'. A
+ * supervisor that was down has missed what happened meanwhile, so its own record is not enough.
+ */
+public record GroupCopies(MonitoredMaster master) {
+
+  /** By this supervisor's own record. */
+  public CopyState stateOf(DataNode node) {
+    return node.copy.state;
+  }
+
+  public void set(DataNode node, CopyState state) {
+    if (node.copy.state != state) {
+      node.copy.state = state;
+      master.changed();
+      master.reassess();
+    }
+  }
+
+  /** Gives a state to every node but one. */
+  public void setOthers(DataNode kept, CopyState state) {
+    master.nodes().stream().filter(node -> node != kept).forEach(node -> set(node, state));
+  }
+
+  /**
+   * Whether a node was in sync until the outage. A peer that still reaches the master has watched
+   * it for longer than the majority, so it has no say.
+   */
+  public boolean wasCurrent(DataNode node) {
+    boolean isKnown = stateOf(node) == CopyState.CURRENT;
+    if (!isKnown && stateOf(node) != CopyState.UNKNOWN) {
+      return false;
+    }
+    for (PeerState peer : master.peerStates()) {
+      CopyState theirs = reportedBy(peer, node);
+      if (theirs == CopyState.CURRENT) {
+        isKnown = true;
+      } else if (theirs != CopyState.UNKNOWN && master.isDown() && peer.reportedDown()) {
+        return false;
+      }
+    }
+    return isKnown;
+  }
+
+  /** What the peers have recorded for a node under the present configuration. */
+  public Stream<CopyState> reportedFor(DataNode node) {
+    return master.peerStates().stream().map(peer -> reportedBy(peer, node));
+  }
+
+  /** What one peer has recorded for a node under the present configuration. */
+  public CopyState reportedBy(PeerState peer, DataNode node) {
+    return peer.copies
+        .report()
+        .filter(report -> report.configEpoch() == master.configEpoch.value())
+        .filter(report -> report.master().equals(master.address()))
+        .map(report -> report.copies().get(node.address))
+        .orElse(CopyState.UNKNOWN);
+  }
+
+  /** The known states, as they are saved. */
+  public Map<Endpoint, CopyState> known() {
+    Map<Endpoint, CopyState> known = new LinkedHashMap<>();
+    master.nodes().forEach(node -> known.put(node.address, stateOf(node)));
+    known.values().removeIf(CopyState.UNKNOWN::equals);
+    return Collections.unmodifiableMap(known);
+  }
+
+  void restore(Map<Endpoint, CopyState> saved) {
+    master.nodes().forEach(node -> set(node, saved.getOrDefault(node.address, CopyState.UNKNOWN)));
+  }
+}
