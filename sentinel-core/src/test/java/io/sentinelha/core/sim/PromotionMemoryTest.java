@@ -4,6 +4,7 @@ import static io.sentinelha.core.engine.MemoryUse.NO_EVICTION;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.engine.EngineReply;
+import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.WriteSafety;
 import java.util.HashSet;
@@ -41,19 +42,23 @@ final class PromotionMemoryTest {
           case LOSSLESS_REDIS -> LosslessGroup.ofStockServers();
         };
     world = group.world;
-    world.observe(
-        new SimulationObserver() {
-          @Override
-          public void evicts(SimulatedDataServer server) {
-            evicting.add(server);
-          }
-        });
+    watchEvictions(world);
     server(1).addExpiringKeys(KEYS);
     server(1).memory.evictAbove(LARGE);
     server(2).memory.evictAbove(second);
     server(3).memory.evictAbove(third);
     server(2).setPriority(1);
     world.run(11_000);
+  }
+
+  private void watchEvictions(SimulationRun run) {
+    run.observe(
+        new SimulationObserver() {
+          @Override
+          public void evicts(SimulatedDataServer server) {
+            evicting.add(server);
+          }
+        });
   }
 
   private static LosslessGroup asynchronous() {
@@ -107,6 +112,54 @@ final class PromotionMemoryTest {
     group.writes.writeUntilAcknowledged(server(2));
     world.run(100);
     assertThat(server(2).memory.evicts()).isTrue();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aServerThatFitsTakesOverWhenItReturns(Kind kind) {
+    start(kind, SMALL, SMALL);
+    server(1).kill();
+    awaitMaster(2);
+    world.run(30_000);
+    server(1).restart();
+
+    awaitMaster(1);
+    world.run(30_000);
+    assertThat(group.events()).containsOnlyOnce("+switchover");
+    assertThat(world.servers()).allMatch(server -> server.memory.evicts());
+  }
+
+  @Test
+  void aStandbysSmallHeadHandsOverToAReplicaThatFits() {
+    TwoSites sites = new TwoSites(new SimulationRun(1), false).start();
+    SimulatedDataServer head = sites.standby.master();
+    sites.source.master().addExpiringKeys(KEYS);
+    head.memory.evictAbove(SMALL);
+    watchEvictions(sites.world);
+    sites.world.run(11_000);
+    sites.source.servers().forEach(SimulatedHost::kill);
+    sites.promote();
+
+    sites.await("the switchover", () -> !head.isMaster() && head.memory.evicts());
+    assertThat(sites.standby.master().isOutOfMemory()).isFalse();
+  }
+
+  @Test
+  void noFailbackGoesToANodeThatLacksMemory() {
+    start(Kind.ASYNCHRONOUS, SMALL, LARGE);
+    List<String> options =
+        List.of("failback-node", server(2).address.toString(), "failback-after", "10000");
+    world
+        .supervisors()
+        .forEach(s ->
+            s.ask(
+                id -> new Event.Set(id, SimulationRun.MASTER, options),
+                reply -> assertThat(reply).isEqualTo(EngineReply.OK)));
+    world.run(30_000);
+    assertThat(group.events()).doesNotContain("+switchover");
+
+    server(2).memory.setMaxKeys(LARGE);
+    awaitMaster(2);
   }
 
   @Test

@@ -12,7 +12,8 @@ import java.util.Optional;
 
 /**
  * Keeps a promotion from evicting keys. A node whose data does not fit gets {@code noeviction}
- * first, so that it keeps the data and refuses writes instead.
+ * first, so that it keeps the data and refuses writes instead. As soon as a replica with enough
+ * memory has caught up, the leader switches over to that, once.
  *
  * <p>The node gets its policy back when that evicts nothing: it is a replica again, or its limit
  * was raised. Only the leader knows that policy, and does not save it. If the leader restarts, the
@@ -29,7 +30,8 @@ public record EvictionSuspension(EngineContext ctx, MonitoredMaster master) {
     if (node.task.suspendedPolicy.isEmpty()) {
       master.events.publish(EventName.EVICTION_SUSPENDED, node, details(stats.memory()));
     }
-    node.task.suspendedPolicy = Optional.of(new SuspendedPolicy(stats.memory(), ctx.now));
+    node.task.suspendedPolicy =
+        Optional.of(new SuspendedPolicy(stats.memory(), ctx.now, !isHandover()));
     return change.withoutEviction();
   }
 
@@ -55,7 +57,34 @@ public record EvictionSuspension(EngineContext ctx, MonitoredMaster master) {
       node.requestInfo(); // The next promotion must know that the node evicts again.
       MemoryUse restored = new MemoryUse(now.limit(), now.used(), policy);
       master.events.publish(EventName.EVICTION_RESUMED, node, details(restored));
+    } else if (node == master.node() && suspended.maySwitchOver()) {
+      replicaThatFits()
+          .ifPresent(target -> {
+            node.task.suspendedPolicy =
+                Optional.of(new SuspendedPolicy(suspended.before(), suspended.at(), false));
+            new Switchover(ctx, master).moveTo(target.address, "the master lacks memory");
+          });
     }
+  }
+
+  /** The server that fits is then a master that an operator wants to replace, or that stops. */
+  private boolean isHandover() {
+    return master.node().isDrained() || master.failover().switchover().isPresent();
+  }
+
+  private Optional<DataNode> replicaThatFits() {
+    MemoryUse own = memory(master.node());
+    if (!ctx.mayLead()
+        || master.isBusy()
+        || master.pause.isActive(ctx.now)
+        || !MemoryFit.isFull(own)
+        || !master.hasMajority(peer -> master.names(peer, master.node()))) {
+      return Optional.empty();
+    }
+    return Assessor.assess(ctx, master)
+        .best()
+        .filter(best -> isSettledReplica(best) && MemoryFit.hasMoreMemory(memory(best), own))
+        .filter(best -> new Switchover(ctx, master).refusal(Optional.of(best.address)).isEmpty());
   }
 
   /** While the master is down, another leader may be promoting the node. */

@@ -63,6 +63,11 @@ public final class MemoryFit {
         || (isFarAboveLimit(master) && isFarAboveLimit(node));
   }
 
+  /** Whether a node has the memory that a full master lacks. */
+  static boolean hasMoreMemory(MemoryUse node, MemoryUse master) {
+    return hasLowerLimit(master, node) && !lacksMemory(node, master);
+  }
+
   /** Whether a node has reached its limit, or nearly so. */
   public static boolean isFull(MemoryUse node) {
     return node.limit() > 0 && node.used() > percent(node.limit(), 100 - MARGIN_PERCENT);

@@ -7,5 +7,6 @@ import io.sentinelha.core.engine.MemoryUse;
  *
  * @param before the node's limit and policy until then
  * @param at when the promotion was sent
+ * @param maySwitchOver whether the one switchover to a replica with more memory is still open
  */
-public record SuspendedPolicy(MemoryUse before, long at) {}
+public record SuspendedPolicy(MemoryUse before, long at, boolean maySwitchOver) {}

@@ -97,6 +97,14 @@ final class SwitchoverPlanTest {
   }
 
   @Test
+  void aReplicaThatLacksMemoryRanksBelowAWorsePriority() {
+    Candidate small = new Candidate(A, "east", 1, 9, true, true, true, true);
+    SwitchoverFacts facts = group(small, healthy(B, 100, 8));
+
+    assertThat(SwitchoverPlan.of(inZone("east", Waiver.ALL_CHECKS), facts).target()).contains(B);
+  }
+
+  @Test
   void aZonesReplicaMustConfirmWrites() {
     Objection stalled = blocking(Kind.UNCONFIRMED_WRITES, A, A);
     SwitchoverFacts alone = group(behind(A, 1), healthy(B, 0, 9), stalled);
