@@ -8,6 +8,7 @@ import static io.sentinelha.core.status.FindingCode.NO_GUARD;
 import static io.sentinelha.core.status.FindingCode.NO_REPLICA;
 import static io.sentinelha.core.status.FindingCode.ONE_HOST;
 import static io.sentinelha.core.status.FindingCode.ONE_ZONE;
+import static io.sentinelha.core.status.FindingCode.PRIORITIES_DIFFER;
 import static io.sentinelha.core.status.FindingCode.PRIORITIES_ZERO;
 import static io.sentinelha.core.status.FindingCode.RESTART_LOSES_DATA;
 import static io.sentinelha.core.status.FindingCode.STALE_REPLICA_WINS;
@@ -102,7 +103,7 @@ final class SetupCases {
   }
 
   @Ends(
-      value = {RESTART_LOSES_DATA, STALE_REPLICA_WINS},
+      value = {RESTART_LOSES_DATA, STALE_REPLICA_WINS, PRIORITIES_DIFFER},
       slow = true)
   static void redisSentinel(RemedyGroup group) throws Exception {
     group.settings.removeIf(setting -> setting.startsWith("connection-refused"));
@@ -118,6 +119,10 @@ final class SetupCases {
         .follow(
             "turn appendonly on",
             () -> group.onServers("CONFIG SET appendonly yes", "CONFIG REWRITE"));
+    group.server(1).send("CONFIG SET replica-priority 1");
+    group
+        .see(PRIORITIES_DIFFER)
+        .follow("one priority", () -> group.onServers("CONFIG SET replica-priority 100"));
     group.server(1).send("CONFIG SET replica-priority 1");
     group.server(1).unlink();
     group

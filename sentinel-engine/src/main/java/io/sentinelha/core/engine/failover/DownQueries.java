@@ -21,6 +21,7 @@ public record DownQueries(EngineContext ctx, MonitoredMaster master) {
     if (!master.isDown() && !isCandidate) {
       return;
     }
+    new CopyQueries(ctx, master).run(); // Before any request for a vote.
     long period = period();
     for (PeerState peerState : master.peerStates()) {
       LinkRequest.IsDown query = query(peerState);

@@ -72,7 +72,6 @@ record RuleRunner(EngineContext ctx, MasterRegistry registry) {
       new WritePause(ctx, master).run();
       master.protocol().maintain();
       new CopyTracker(ctx, master).run();
-      new CopyQueries(ctx, master).run();
       new PreferredSwitchover(ctx, master).run();
       new Failback(ctx, master).run();
       new ModeChange(ctx, master).run();
@@ -95,6 +94,7 @@ record RuleRunner(EngineContext ctx, MasterRegistry registry) {
             new RoleReconciler(ctx, master).reconcileIfReported(node);
           });
     }
+    new CopyQueries(ctx, master).run();
     new ProxyCoordinator(ctx, master).afterFailover();
     master.protocolListeners().forEach(ProtocolListener::afterRules);
     // Last, because the rules above may have made an INFO or a hello due.

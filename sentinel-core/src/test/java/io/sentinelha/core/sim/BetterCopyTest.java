@@ -1,0 +1,157 @@
+package io.sentinelha.core.sim;
+
+import static io.sentinelha.core.sim.SimulationRun.MASTER;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sentinelha.core.engine.LeftAlone;
+import io.sentinelha.core.sim.SimulatedDataServer.StartupData;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A wrong choice of the master costs time, but not the better copy. */
+final class BetterCopyTest extends StockScenario {
+
+  private static final long WAIT_MILLIS = DELAY_MILLIS + 5 * FAILOVER_MILLIS;
+
+  /** A write that only the master and the replicas that stayed in sync have. */
+  private int lateWrite;
+
+  private void startWithAppendOnlyFiles(int replicas) {
+    start(replicas, SETTINGS);
+    world.servers().forEach(server -> server.isAppendOnly = true);
+  }
+
+  /** These hosts go down, the group goes on for a while, and then the power fails. */
+  private void cutPowerLongAfter(SimulatedHost... early) {
+    List.of(early).forEach(SimulatedHost::kill);
+    world.run(30_000);
+    lateWrite = world.writes() - 1;
+    world.run(10_000);
+    world.servers().stream().filter(SimulatedHost::isRunning).forEach(SimulatedHost::kill);
+    world.supervisors().stream().filter(SimulatedHost::isRunning).forEach(SimulatedHost::kill);
+  }
+
+  private void assertIsSpared(SimulatedDataServer node) {
+    assertThat(node.data().contains(lateWrite)).isTrue();
+    assertThat(node.write(world.newWrite())).isNotEqualTo(SimulatedDataServer.WriteResult.TAKEN);
+    assertThat(world.supervisor(2).master(MASTER).leftAlone())
+        .containsEntry(node.address, LeftAlone.ONLY_COPY);
+  }
+
+  @Test
+  void aReplicaThatOnceSkippedACommandWinsAgainstOneThatIsBehind() {
+    SimulatedDataServer master = start(2, SETTINGS);
+    world.data(2).hasSkippedCommands = true;
+    world.network.cut(master, world.data(3));
+    world.run(5_000);
+    int write = world.writes() - 1;
+
+    master.kill();
+    world.run(20_000);
+
+    assertThat(List.of(world.data(2), world.data(3))).allMatch(r -> r.data().contains(write));
+  }
+
+  /** The stale replica's own supervisor still has it on record as current. */
+  @ParameterizedTest
+  @ValueSource(ints = {2, 3})
+  void afterAPowerCutTheReplicaThatWasCurrentWinsAndTheMasterRejoins(int stale) {
+    startWithAppendOnlyFiles(2);
+    SimulatedDataServer current = world.data(5 - stale);
+    cutPowerLongAfter(world.data(stale), world.supervisor(stale));
+
+    List.of(world.data(2), world.data(3), world.supervisor(2), world.supervisor(3))
+        .forEach(SimulatedHost::restart);
+    awaitMaster(current, WAIT_MILLIS);
+    world.data(1).restart();
+
+    world.runUntil("the former master replicates", world.data(1)::isLinked, 20_000);
+    assertThat(world.servers()).allMatch(server -> server.data().contains(lateWrite));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3})
+  void aStaleReplicaTakesOverButErasesNoCopyThatReturns(int staleSupervisor) {
+    startWithAppendOnlyFiles(2);
+    cutPowerLongAfter(world.data(2), world.supervisor(staleSupervisor));
+    world.data(2).restart();
+    world.supervisors().forEach(SimulatedHost::restart);
+    awaitMaster(world.data(2), WAIT_MILLIS);
+    world.run(5_000);
+    world.supervisors().forEach(SimulatedHost::kill);
+    world.supervisors().forEach(SimulatedHost::restart);
+
+    world.data(1).restart();
+    world.data(3).restart();
+    world.run(240_000);
+
+    assertIsSpared(world.data(1));
+    assertIsSpared(world.data(3));
+  }
+
+  @Test
+  void aCopyStaysSparedThroughTheNextFailover() {
+    startWithAppendOnlyFiles(2);
+    cutPowerLongAfter(world.data(2), world.data(3));
+    world.data(2).restart();
+    world.supervisors().forEach(SimulatedHost::restart);
+    awaitMaster(world.data(2), WAIT_MILLIS);
+    world.data(3).restart(StartupData.EMPTY);
+    world.runUntil("the empty replica has synchronized", world.data(3)::isLinked, 240_000);
+    world.run(12_000);
+    world.data(2).kill();
+    awaitMaster(world.data(3), WAIT_MILLIS);
+
+    world.data(1).restart();
+    world.run(30_000);
+
+    assertIsSpared(world.data(1));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void afterAnOrdinaryCrashTheMasterRejoinsFromItsAppendOnlyFile(int replicas) {
+    startWithAppendOnlyFiles(replicas);
+    world.data(1).kill();
+    awaitAnotherMaster(FAILOVER_MILLIS);
+    world.run(30_000);
+    world.supervisors().forEach(SimulatedHost::kill);
+    world.supervisors().forEach(SimulatedHost::restart);
+
+    world.data(1).restart();
+
+    world.runUntil("the former master replicates", world.data(1)::isLinked, 20_000);
+  }
+
+  @Test
+  void aMasterThatWasPartitionedWithASupervisorRejoins() {
+    SimulatedDataServer master = start(2, SETTINGS);
+    List<SimulatedHost> minority = List.of(master, world.supervisor(1));
+    for (SimulatedHost other : world.allHosts()) {
+      if (!minority.contains(other)) {
+        minority.forEach(host -> world.network.cut(host, other));
+      }
+    }
+    world.run(60_000);
+
+    world.network.heal();
+
+    world.runUntil("the former master replicates", master::isLinked, 20_000);
+  }
+
+  @Test
+  void aStandaloneServerAtAReplicasAddressKeepsItsKeys() {
+    start(2, SETTINGS);
+    SimulatedDataServer tenant = world.data(3);
+    tenant.kill();
+    world.run(5_000);
+
+    tenant.giveAddressAway(true);
+    world.run(60_000);
+
+    assertThat(tenant.isMaster()).isTrue();
+    assertThat(tenant.write(world.newWrite())).isEqualTo(SimulatedDataServer.WriteResult.TAKEN);
+  }
+}
