@@ -152,8 +152,7 @@ final class MasterDraft extends ConfigDraft {
       case "max-failover-delay" ->
           settings.maxFailoverDelay().stream().mapToObj(ms -> List.of(Long.toString(ms))).toList();
       case "failover-cooldown" -> line(settings.failoverCooldownMillis());
-      case "write-safety" ->
-          line(settings.writeSafety() == WriteSafety.NONE ? "" : settings.writeSafety().wireName());
+      case "write-safety" -> line(settings.writeSafety().wireName());
       case AcceptedDifferences.OPTION -> line(settings.acceptedDifferences().toString());
       case "standby-link" -> line(settings.standbyLink().map(Endpoint::toString).orElse(""));
       case "config-epoch" -> line(master.configEpoch());

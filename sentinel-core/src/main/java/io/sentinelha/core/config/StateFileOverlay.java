@@ -11,6 +11,7 @@ import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.LineChange;
 import io.sentinelha.core.engine.SavedRole;
 import io.sentinelha.core.engine.StockMemory;
+import io.sentinelha.core.engine.WriteSafety;
 import io.sentinelha.quorum.view.View;
 import io.sentinelha.resp.lines.InvalidValueException;
 import java.util.ArrayList;
@@ -172,7 +173,9 @@ final class StateFileOverlay {
     if (same(directive.shape(), configured, replacement.value())) {
       return;
     }
-    boolean expected = same(directive.shape(), configured, replacement.over());
+    boolean expected =
+        same(directive.shape(), configured, replacement.over())
+            || (replacement.over().isEmpty() && isLevelNone(directive, configured));
     if (!expected && KnownNodes.DIRECTIVES.contains(directive.name())) {
       List<List<String>> merged = KnownNodes.lines(replacement, configured);
       attempt(directive, master, () -> replace(directive, draft, merged));
@@ -187,6 +190,15 @@ final class StateFileOverlay {
       List<List<String>> merged = mergedDefinition(configured, replacement);
       attempt(directive, master, () -> replace(directive, draft, merged));
     }
+  }
+
+  /**
+   * State files up to release 1.5.0 record such a line as missing. Taking it for an edit would
+   * lower the level that was set at run time.
+   */
+  private static boolean isLevelNone(Directive directive, List<List<String>> configured) {
+    return directive.name().equals("write-safety")
+        && configured.equals(List.of(List.of(WriteSafety.NONE.wireName())));
   }
 
   /**

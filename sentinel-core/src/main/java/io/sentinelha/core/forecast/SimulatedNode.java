@@ -193,7 +193,10 @@ final class SimulatedNode implements SimulatedParty {
       // A rewrite can only delay the promotion, so the copy does not wait for its end.
       return Optional.of(new Event.FsyncRead(send.link(), send.attempt(), Optional.of(false)));
     }
-    if (request instanceof LinkRequest.ReadGuard || request instanceof LinkRequest.AddMember) {
+    if (request instanceof LinkRequest.ReadGuard
+        || request instanceof LinkRequest.ReadConfig
+        || request instanceof LinkRequest.DisconnectReplicas
+        || request instanceof LinkRequest.AddMember) {
       return Optional.empty(); // No choice depends on the answer.
     }
     if (applyProtocolRequest(request)) {

@@ -52,6 +52,7 @@ final class RequestWriter {
   private final Consumer<Event> sink;
   private final NodeErrorLog errorLog;
   private final ReplicationPings pings;
+  private final ConfigRequests config;
 
   /** The last role change sent in a transaction, until EXEC shows that it was not aborted. */
   private volatile Optional<LinkRequest.ChangeRole> unconfirmedRoleChange = Optional.empty();
@@ -68,6 +69,7 @@ final class RequestWriter {
     this.sink = sink;
     this.errorLog = errorLog;
     this.pings = new ReplicationPings(open.address(), to);
+    this.config = new ConfigRequests(open, to, sink);
   }
 
   synchronized void write(Effect.Send effect) {
@@ -111,6 +113,13 @@ final class RequestWriter {
         setGuard(set.guard());
         send(List.of("CONFIG", "REWRITE"), error -> new Event.GuardAnswered(link, attempt, error));
       }
+      case LinkRequest.ReadConfig read -> config.read(read);
+      case LinkRequest.SetConfig set -> config.set(set);
+      case LinkRequest.SaveConfig save -> config.save(save);
+      case LinkRequest.DisconnectReplicas _ ->
+          send(
+              List.of("CLIENT", "KILL", "TYPE", "slave"),
+              _ -> new Event.ReplicasDisconnected(link, attempt));
       case LinkRequest.PauseWrites pause -> pauseWrites(pause);
       case LinkRequest.PauseFailovers pause -> pauseFailovers(sentinel(effect), pause);
       case LinkRequest.FenceReplica f ->

@@ -490,7 +490,7 @@ public enum FindingCode {
       "Wait for the node, grant the permission that the remedy names, or compare the nodes yourself."),
   EARLY_FULL_SYNC(
       Section.PRECHECK,
-      "A master that [restarts quickly](failover.md#when-the-master-restarts) could send old data to its replicas. This is only a note.",
+      "The master runs without a delay of full syncs, so a [quick restart](failover.md#when-the-master-restarts) is safe only if its file keeps the one that the supervisors save. This is only a note.",
       "Start servers through `sentinel hook`, turn `appendonly` on, or delay full syncs."),
   LONG_SYNC_TIMEOUT(
       Section.PRECHECK,

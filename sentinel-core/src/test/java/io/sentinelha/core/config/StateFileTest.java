@@ -18,6 +18,7 @@ import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.Removal;
 import io.sentinelha.core.engine.SettingOptions;
 import io.sentinelha.core.engine.StockMemory;
+import io.sentinelha.core.engine.WriteSafety;
 import io.sentinelha.quorum.view.View;
 import io.sentinelha.quorum.view.ViewText;
 import io.sentinelha.resp.file.FileOps;
@@ -61,6 +62,35 @@ class StateFileTest {
 
   private List<String> warnings() throws ConfigException {
     return home.read().warnings().stream().map(Problem::toString).toList();
+  }
+
+  @Test
+  void theLevelNoneDiffersFromNoLevel() throws ConfigException {
+    home.with(MAIN, ORDERS);
+    for (WriteSafety level : List.of(WriteSafety.NONE, WriteSafety.UNSET)) {
+      saved(state -> StateChanges.set(state, "orders", s -> s.withWriteSafety(level)));
+    }
+    home.with(MAIN, ORDERS + "sentinel write-safety orders none\n");
+    assertThat(level()).isEqualTo(WriteSafety.NONE);
+    saved(state -> StateChanges.failOver(state, "orders", OTHER, 1));
+    assertThat(level()).isEqualTo(WriteSafety.NONE);
+    saved(state -> StateChanges.set(state, "orders", s -> s.withWriteSafety(WriteSafety.UNSET)));
+  }
+
+  /** Release 1.5.0 saved the same state file with and without that line. */
+  @Test
+  void aLevelThatWasSetOverALineWithNoneSurvivesTheUpgrade() throws ConfigException {
+    home.with(MAIN, ORDERS);
+    saved(state -> StateChanges.set(state, "orders", s -> s.withWriteSafety(WriteSafety.GUARDED)));
+    assertThat(home.text(SIDE)).contains("guarded");
+
+    home.with(MAIN, home.text(MAIN) + "sentinel write-safety orders none\n");
+
+    assertThat(level()).isEqualTo(WriteSafety.GUARDED);
+  }
+
+  private WriteSafety level() throws ConfigException {
+    return home.read().state().primaries().getFirst().settings().writeSafety();
   }
 
   @Test

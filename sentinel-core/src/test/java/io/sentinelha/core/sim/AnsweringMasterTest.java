@@ -66,7 +66,7 @@ final class AnsweringMasterTest extends StockScenario {
 
   @Test
   void aMasterThatStaysIsResumedEvenIfAnElectionIsStillOpen() {
-    SimulatedDataServer master = start(2, SETTINGS);
+    SimulatedDataServer master = start(2, SETTINGS.withMaxFailoverDelayMillis(0));
     cutReplicas();
     world.supervisors().forEach(s -> s.failDisk(true));
     master.kill();

@@ -37,6 +37,7 @@ public final class SimulatedDataServer extends SimulatedHost {
   public final String group;
 
   private final SimulatedReplication replication = new SimulatedReplication(this);
+  final SimulatedConfig config = new SimulatedConfig(this);
   final ReplicaFence fence = new ReplicaFence(this);
   final SimulatedProtocolServer participant = new SimulatedProtocolServer(this);
   final List<SimulatedClient> clients = new ArrayList<>();
@@ -360,6 +361,7 @@ public final class SimulatedDataServer extends SimulatedHost {
     isUnrelated &= with != StartupData.EMPTY;
     hasJustTakenAddress = false;
     start();
+    config.restart();
     if (startsWithoutRole) {
       follows = Optional.of(NodeSnapshot.NO_MASTER);
     }
@@ -569,6 +571,19 @@ public final class SimulatedDataServer extends SimulatedHost {
       case LinkRequest.ChangeRole change -> changeRole(from, change);
       case LinkRequest.ReadGuard _ ->
           from.toClient(new Event.GuardRead(from.link(), attempt, Optional.of(guard)));
+      case LinkRequest.ReadConfig read ->
+          from.toClient(
+              new Event.ConfigRead(from.link(), attempt, read.pattern(), config.read(read)));
+      case LinkRequest.SetConfig set -> {
+        config.set(set);
+        from.toClient(new Event.ConfigChanged(from.link(), attempt));
+      }
+      case LinkRequest.SaveConfig save ->
+          from.toClient(new Event.ConfigSaved(from.link(), attempt, config.save(save)));
+      case LinkRequest.DisconnectReplicas _ -> {
+        replication.disconnectFollowers();
+        from.toClient(new Event.ReplicasDisconnected(from.link(), attempt));
+      }
       case LinkRequest.ReadFsync _ ->
           from.toClient(new Event.FsyncRead(from.link(), attempt, Optional.of(syncsEveryWrite)));
       case LinkRequest.CloseBarriers _ -> {
@@ -579,6 +594,7 @@ public final class SimulatedDataServer extends SimulatedHost {
       }
       case LinkRequest.SetGuard set -> {
         guard = set.guard();
+        config.rewrite();
         from.toClient(new Event.GuardAnswered(from.link(), attempt, Optional.empty()));
       }
       case LinkRequest.SetEvictionPolicy set -> {
@@ -682,6 +698,7 @@ public final class SimulatedDataServer extends SimulatedHost {
       // A supervisor naming the current master does not lift a fence.
       replicaOf(change.master(), false);
     }
+    config.rewrite();
     from.toClient(new Event.RoleChangeAnswered(from.link(), from.attempt(), refusal));
     for (SimulatedConnection other : new ArrayList<>(inboundConnections)) {
       if (other != from) {
@@ -835,6 +852,7 @@ public final class SimulatedDataServer extends SimulatedHost {
             uptimeMillis() <= Timings.RECONNECTED),
         replication.synchronizing(),
         Map.of(),
-        replication.silent());
+        replication.silent(),
+        config.hasFile());
   }
 }

@@ -322,7 +322,7 @@ final class SimulatedReplication {
     disconnectFollowers();
   }
 
-  private void disconnectFollowers() {
+  void disconnectFollowers() {
     for (Map.Entry<SimulatedDataServer, Follower> entry : new ArrayList<>(followers.entrySet())) {
       SimulatedDataServer replica = entry.getKey();
       int number = entry.getValue().link;
@@ -436,7 +436,7 @@ final class SimulatedReplication {
       world()
           .scheduler
           .in(world().network.latency(), () -> its.continued(me, number, stream, upTo));
-    } else if (me.syncDelayMillis == 0) {
+    } else if (me.config.fullSyncDelayMillis() == 0) {
       sendSnapshot(replica, number);
     } else {
       Runnable begin =
@@ -445,7 +445,7 @@ final class SimulatedReplication {
               sendSnapshot(replica, number);
             }
           };
-      world().scheduler.in(me.syncDelayMillis, () -> me.receive(begin));
+      world().scheduler.in(me.config.fullSyncDelayMillis(), () -> me.receive(begin));
     }
   }
 

@@ -76,7 +76,11 @@ public sealed interface Event
         Event.EvictionPolicySet,
         Event.KeepCopy,
         Event.CopiesAsked,
-        Event.CopiesAnswered {
+        Event.CopiesAnswered,
+        Event.ConfigRead,
+        Event.ConfigChanged,
+        Event.ConfigSaved,
+        Event.ReplicasDisconnected {
 
   /** The state is loaded and the listener is open. */
   record Started() implements Event {}
@@ -197,6 +201,19 @@ public sealed interface Event
 
   /** The answer to {@link LinkRequest.SetEvictionPolicy}. The next INFO shows the outcome. */
   record EvictionPolicySet(LinkId link, long attempt) implements Event, OfConnection {}
+
+  /** The answer to {@link LinkRequest.ReadConfig}; no settings when it was an error. */
+  record ConfigRead(LinkId link, long attempt, String pattern, List<ServerSetting> settings)
+      implements Event, OfConnection {}
+
+  /** The answer to {@link LinkRequest.SetConfig}. A later reading shows whether it took effect. */
+  record ConfigChanged(LinkId link, long attempt) implements Event, OfConnection {}
+
+  /** The answer to {@link LinkRequest.SaveConfig}. */
+  record ConfigSaved(LinkId link, long attempt, boolean isSaved) implements Event, OfConnection {}
+
+  /** The answer to {@link LinkRequest.DisconnectReplicas}. */
+  record ReplicasDisconnected(LinkId link, long attempt) implements Event, OfConnection {}
 
   /** The answer to {@link LinkRequest.SetGuard}. */
   record GuardAnswered(LinkId link, long attempt, Optional<String> error)

@@ -38,7 +38,19 @@ public sealed interface LinkRequest
         LinkRequest.SendSummary,
         LinkRequest.CloseBarriers,
         LinkRequest.SetEvictionPolicy,
-        LinkRequest.ReadCopies {
+        LinkRequest.ReadCopies,
+        LinkRequest.ReadConfig,
+        LinkRequest.SetConfig,
+        LinkRequest.SaveConfig,
+        LinkRequest.DisconnectReplicas {
+
+  /** Whether the node then writes its running settings to its configuration file. */
+  default boolean rewritesConfig() {
+    return this instanceof ChangeRole
+        || this instanceof SetGuard
+        || this instanceof SetEvictionPolicy
+        || (this instanceof SetConfig set && set.rewrites());
+  }
 
   record Ping() implements LinkRequest {}
 
@@ -139,6 +151,26 @@ public sealed interface LinkRequest
 
   /** Set the node's min-replicas settings. */
   record SetGuard(Guard guard) implements LinkRequest {}
+
+  /** Close the node's replication connections. The replicas keep their data, and reconnect. */
+  record DisconnectReplicas() implements LinkRequest {}
+
+  /** CONFIG GET. The node may refuse it, which is not reported as a fault. */
+  record ReadConfig(String pattern) implements LinkRequest {}
+
+  /**
+   * CONFIG SET for each setting, in order. Answered by {@code ConfigChanged}.
+   *
+   * @param rewrites whether CONFIG REWRITE follows
+   */
+  record SetConfig(List<ServerSetting> settings, boolean rewrites) implements LinkRequest {}
+
+  /**
+   * Write settings to the node's configuration file only: one transaction sets them, rewrites the
+   * file, and sets the running values again. Answered by {@code ConfigSaved}.
+   */
+  record SaveConfig(List<ServerSetting> saved, List<ServerSetting> running)
+      implements LinkRequest {}
 
   /**
    * Pause or resume writes on a node. Answered by {@code WritesPaused}.

@@ -42,6 +42,7 @@ import java.util.OptionalLong;
  * @param synchronizing those of the replicas that await or receive a full sync
  * @param rememberedViews by master name: what a peer remembers of its lossless groups
  * @param silent those of the replicas that have missed an acknowledgement
+ * @param hasConfigFile whether it was started from a file, which CONFIG REWRITE can update
  */
 public record NodeInfo(
     Optional<String> runId,
@@ -74,7 +75,8 @@ public record NodeInfo(
     KeyStats keyStats,
     List<Endpoint> synchronizing,
     Map<String, View> rememberedViews,
-    List<Endpoint> silent) {
+    List<Endpoint> silent,
+    boolean hasConfigFile) {
 
   /** After this uptime, a master's new writes outweigh the data that it lost in a restart. */
   public static final long SETTLED_MILLIS = 60_000;
@@ -154,7 +156,8 @@ public record NodeInfo(
         keyStats,
         synchronizing,
         rememberedViews,
-        List.of());
+        List.of(),
+        false);
   }
 
   /** Parses an INFO reply and skips malformed lines. */
@@ -200,7 +203,8 @@ public record NodeInfo(
         keyStats,
         synchronizing,
         rememberedViews,
-        silent);
+        silent,
+        hasConfigFile);
   }
 
   /** The same reply with other values for what depends on the node's clock. */
@@ -239,7 +243,8 @@ public record NodeInfo(
         keyStats,
         synchronizing,
         rememberedViews,
-        silent);
+        silent,
+        hasConfigFile);
   }
 
   private static final class Parser {
@@ -383,7 +388,8 @@ public record NodeInfo(
           keyStats(isBundled),
           synchronizing,
           rememberedViews,
-          silent);
+          silent,
+          !text("config_file").isEmpty());
     }
 
     private KeyStats keyStats(boolean isBundled) {

@@ -208,7 +208,7 @@ public record PrimarySettings(
         true);
   }
 
-  /** The defaults of Redis Sentinel. */
+  /** The settings of a master that has only a {@code monitor} line. */
   public static PrimarySettings defaults(int quorum) {
     return new PrimarySettings(
         quorum,
@@ -225,12 +225,12 @@ public record PrimarySettings(
         false,
         false,
         0,
-        WriteSafety.NONE);
+        WriteSafety.UNSET);
   }
 
   /** The guard to enforce: the configured one if it is on, otherwise that of write-safety. */
   public Guard enforcedGuard() {
-    if (writeSafety == WriteSafety.NONE) {
+    if (writeSafety == WriteSafety.UNSET || writeSafety == WriteSafety.NONE) {
       return guard;
     }
     Guard lagOnly = new Guard(STANDARD_GUARD.minReplicas(), guard.maxLagSeconds());

@@ -38,7 +38,6 @@ public final class SettingOptions {
           Map.entry("failover-pauses-writes", "yes"),
           Map.entry("postpone-failover-on-writes", "yes"),
           Map.entry("failover-cooldown", "0"),
-          Map.entry("write-safety", WriteSafety.NONE.wireName()),
           Map.entry("zone-policy", ZoneSettings.DEFAULT.policy().wireName()),
           Map.entry("failback-after", "" + ZoneSettings.DEFAULT.failbackAfterMillis()));
 

@@ -4,10 +4,15 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * The {@code write-safety} levels, which protect acknowledged writes. Each includes the previous
- * one.
+ * The {@code write-safety} levels, which protect acknowledged writes. From {@link #NONE} on, each
+ * includes the previous one.
  */
 public enum WriteSafety {
+  /**
+   * No level was chosen. As {@link #NONE}, but a master refuses writes while its supervisor is
+   * partitioned with it.
+   */
+  UNSET,
   /** Only explicitly configured min-replicas settings are enforced. */
   NONE,
   /** A master that loses contact with its replicas soon refuses writes. */
@@ -20,9 +25,9 @@ public enum WriteSafety {
   /** Reads on the master are never stale and never show an unconfirmed write. */
   LINEARIZABLE;
 
-  /** The name in files and commands. */
+  /** The name in files and commands; empty for {@link #UNSET}. */
   public String wireName() {
-    return name().toLowerCase(Locale.ROOT);
+    return this == UNSET ? "" : name().toLowerCase(Locale.ROOT);
   }
 
   /** Finds a level by name, ignoring case. */

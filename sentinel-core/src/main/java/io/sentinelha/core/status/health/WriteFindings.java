@@ -4,6 +4,7 @@ import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Guard;
 import io.sentinelha.core.engine.LinkView;
 import io.sentinelha.core.engine.MemoryUse;
+import io.sentinelha.core.engine.PartitionMark;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
@@ -315,6 +316,18 @@ record WriteFindings(
     int needed = facts.confirmations().needed(node);
     if (good < 0 || good >= needed) {
       return Optional.empty();
+    }
+    if (PartitionMark.isMark(needed)) {
+      return Optional.of(
+          FindingCode.WRITES_REFUSED.critical(
+              "the master refuses writes: it has no replica, and a supervisor has lost so many"
+                  + " peers that they may have promoted another master",
+              Remedy.of(
+                      "bring a replica or the other supervisors back. If their machines are off,"
+                          + " and not only unreachable, accept writes on this master alone")
+                  .withLastResort(
+                      commands.redis(
+                          node.address(), "CONFIG", "SET", "min-replicas-to-write", "0"))));
     }
     String text =
         "the master refuses writes: too few replicas keep up (%s, and min-replicas-to-write is %s)"

@@ -13,6 +13,7 @@ import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PeerView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.core.engine.WriteSafety;
 import io.sentinelha.core.info.ListedReplica;
 import io.sentinelha.core.info.NodeFacts;
 import io.sentinelha.core.status.Finding;
@@ -90,12 +91,13 @@ public record StatusJson(
     if (master.standby().isStandby()) {
       standby(json.putObject("standby"), master);
     }
+    WriteSafety level = master.settings().writeSafety();
     ObjectNode settings = json.putObject("settings");
     settings
         .put("quorum", master.settings().quorum())
         .put("down-after-milliseconds", master.settings().downAfterMillis())
         .put("failover-timeout", master.settings().failoverTimeoutMillis())
-        .put("write-safety", wireName(master.settings().writeSafety()))
+        .put("write-safety", wireName(level == WriteSafety.UNSET ? WriteSafety.NONE : level))
         .put(AcceptedDifferences.OPTION, master.settings().acceptedDifferences().toString());
     master.settings().zones().options().forEach(settings::put);
     json.putObject("health")

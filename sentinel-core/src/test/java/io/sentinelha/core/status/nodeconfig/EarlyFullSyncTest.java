@@ -61,8 +61,7 @@ final class EarlyFullSyncTest {
         .singleElement()
         .satisfies(note -> {
           assertThat(note.blocks()).isFalse();
-          assertThat(note.text())
-              .endsWith(": " + name + " " + value + " on 10.0.0.1:6379, 10.0.0.2:6379");
+          assertThat(note.text()).endsWith(": " + name + " " + value + " on 10.0.0.1:6379");
           assertThat(note.remedy()).endsWith(": sentinel set-server p " + name + " " + safe);
         });
   }
@@ -78,11 +77,10 @@ final class EarlyFullSyncTest {
   }
 
   @Test
-  void aReplicaCountsOnlyIfItCanBecomeTheMaster() {
+  void aReplicaGetsTheDelayAtItsPromotionAndSoNoNote() {
     NodeReplies master = node(GroupOfThree.MASTER, true, REDIS, "");
 
-    assertThat(notes(master, node(GroupOfThree.FIRST, true, REDIS, NO_DELAY))).hasSize(1);
-    assertThat(notes(master, node(GroupOfThree.FIRST, false, REDIS, NO_DELAY))).isEmpty();
+    assertThat(notes(master, node(GroupOfThree.FIRST, true, REDIS, NO_DELAY))).isEmpty();
   }
 
   @Test

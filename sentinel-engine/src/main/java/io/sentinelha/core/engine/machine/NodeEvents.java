@@ -4,6 +4,8 @@ import io.sentinelha.core.engine.ChannelKind;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.NodeInfo;
+import io.sentinelha.core.engine.PartitionMark;
+import io.sentinelha.core.engine.SyncDelaySettings;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.failover.MasterDrain;
@@ -14,9 +16,11 @@ import io.sentinelha.core.engine.model.MasterRegistry;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.PollIntervals;
 import io.sentinelha.core.engine.watch.AddressReuse;
+import io.sentinelha.core.engine.watch.FullSyncDelay;
 import io.sentinelha.core.engine.watch.GuardEnforcer;
 import io.sentinelha.core.engine.watch.HelloHandler;
 import io.sentinelha.core.engine.watch.InfoReplyHandler;
+import io.sentinelha.core.engine.watch.PartitionGuard;
 
 /** Handles the events of the current connections to one data node. */
 record NodeEvents(
@@ -90,6 +94,12 @@ record NodeEvents(
         e.guard().ifPresent(guard -> new GuardEnforcer(ctx, master).read(node, guard));
         master.scheduleEvaluation();
       }
+      case Event.ConfigRead e when e.pattern().equals(SyncDelaySettings.PATTERN) ->
+          new FullSyncDelay(ctx, master).read(node, e.settings());
+      case Event.ConfigRead e ->
+          PartitionMark.of(e.settings())
+              .ifPresent(found -> new PartitionGuard(ctx, master).read(node, found));
+      case Event.ConfigSaved e when e.isSaved() -> new FullSyncDelay(ctx, master).saved(node);
       case Event.RoleChangeAnswered e -> {
         node.roleChangeAnswered(e.error().isPresent());
         e.error().ifPresent(why -> new ReplicaPromotion(ctx, master).refused(node, why));

@@ -33,9 +33,11 @@ import io.sentinelha.core.engine.model.ReleasedNodes;
 import io.sentinelha.core.engine.standby.LineageWatch;
 import io.sentinelha.core.engine.standby.ModeChange;
 import io.sentinelha.core.engine.watch.DownDetection;
+import io.sentinelha.core.engine.watch.FullSyncDelay;
 import io.sentinelha.core.engine.watch.GuardEnforcer;
 import io.sentinelha.core.engine.watch.Heartbeats;
 import io.sentinelha.core.engine.watch.HelloHandler;
+import io.sentinelha.core.engine.watch.PartitionGuard;
 
 /** Runs the rules, in a fixed order, for a master or a peer whose timer has fired. */
 record RuleRunner(EngineContext ctx, MasterRegistry registry) {
@@ -85,6 +87,7 @@ record RuleRunner(EngineContext ctx, MasterRegistry registry) {
       master.protocol().reconcileRoles();
       new GuardEnforcer(ctx, master).run();
       new EvictionSuspension(ctx, master).run();
+      new FullSyncDelay(ctx, master).run();
       new DownQueries(ctx, master).run();
     } else if (new FailoverCommands(ctx, master).completesFailoverInTilt()) {
       master.replicas().stream()
@@ -95,6 +98,7 @@ record RuleRunner(EngineContext ctx, MasterRegistry registry) {
           });
     }
     new CopyQueries(ctx, master).run();
+    new PartitionGuard(ctx, master).run();
     new ProxyCoordinator(ctx, master).afterFailover();
     master.protocolListeners().forEach(ProtocolListener::afterRules);
     // Last, because the rules above may have made an INFO or a hello due.

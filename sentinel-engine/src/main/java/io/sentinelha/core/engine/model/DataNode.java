@@ -39,6 +39,7 @@ public final class DataNode {
   public final SkipCounter skips = new SkipCounter();
   public final NodeCopy copy = new NodeCopy();
   public final GuardPoll guardPoll = new GuardPoll();
+  public final SyncDelayPoll syncDelay = new SyncDelayPoll();
   public final StaleMasterPause pause = new StaleMasterPause();
   public final HelloSchedule hello = new HelloSchedule();
 
@@ -209,6 +210,9 @@ public final class DataNode {
   public void send(LinkRequest request) {
     if (request instanceof LinkRequest.ChangeRole) {
       fence.commandSent();
+    }
+    if (request.rewritesConfig()) {
+      syncDelay.reset();
     }
     link.send(request, group.settings.renamedCommands());
   }
@@ -395,6 +399,7 @@ public final class DataNode {
     fence.connectionRenewed();
     guardPoll.readAt = EngineTime.NEVER;
     guardPoll.inFlight = false;
+    syncDelay.reset();
     task.replicaOfTarget = Optional.empty();
     hello.connectionRenewed();
   }

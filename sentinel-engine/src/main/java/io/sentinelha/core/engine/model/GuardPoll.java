@@ -12,6 +12,9 @@ public final class GuardPoll {
   /** What the node last reported. */
   public Guard found = Guard.OFF;
 
+  /** Whether the node last reported the partition guard. */
+  public boolean hasPartitionMark;
+
   public void readAgain() {
     readAt = EngineTime.NEVER;
   }

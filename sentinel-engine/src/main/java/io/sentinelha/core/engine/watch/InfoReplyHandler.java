@@ -42,6 +42,8 @@ public record InfoReplyHandler(EngineContext ctx, MonitoredMaster master) {
       new GuardEnforcer(ctx, master).infoReceived();
     }
     new CopyTracker(ctx, master).infoReceived(node, before);
+    new PartitionGuard(ctx, master).infoReceived(node, info);
+    new FullSyncDelay(ctx, master).infoReceived(node, info);
     master.protocolListeners().forEach(listener -> listener.infoProcessed(node));
 
     if (node.blocksHellos() && !node.hello.isIdle()) {
