@@ -28,6 +28,7 @@ question() {
 # Fails unless a majority agrees, and then sets $answer, $epoch, $master, $detail, $group_mode, $group_id and a $witness.
 ask() {
   local -A votes=() ids=()
+  local replicas=0 roleless=''
   replies='' answer='' group_mode='' group_id=''
   for supervisor in "${supervisors[@]}"; do
     if question "$supervisor" "$@"; then
@@ -44,10 +45,16 @@ ask() {
       if [[ $their_mode ]] && ((${their_mode#*@} >= ${group_mode#*@} + 0)); then group_mode=$their_mode; fi
       vote="$kind $number $(identity "$host") $extra" && votes[$vote]+=x && count=${#votes[$vote]}
       ids[$vote]=${their_id:-${ids[$vote]}}
+      if [ "$kind" = replica ]; then ((++replicas)); fi
+      if [[ $extra == unassigned* ]]; then roleless=$vote; fi
       if ((2 * count > ${#supervisors[@]})); then answer=$kind epoch=$number master=$host detail=$extra group_id=${ids[$vote]} witness=$supervisor; fi
     fi
     replies+="${supervisor%%.*}: ${reply//$'\n'/ }"$'\n'
   done
+  # Supervisors that disagree on whether a replica may sync decide that once it runs.
+  if [[ ! $answer && $roleless ]] && ((2 * replicas > ${#supervisors[@]})); then
+    answer=replica epoch=0 master='' detail="unassigned${roleless#*unassigned}" group_id=${ids[$roleless]}
+  fi
   [ -n "$answer" ]
 }
 

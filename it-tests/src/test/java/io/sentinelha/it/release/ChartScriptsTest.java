@@ -540,6 +540,23 @@ final class ChartScriptsTest {
   }
 
   @Test
+  void aServerStartsWithoutARoleIfOnlySomeSupervisorsSpareIt() throws IOException {
+    stub(
+        "valkey-cli",
+        """
+        echo >>questions
+        case $(wc -l <questions) in
+          1) echo replica 1 127.0.0.1 0 unassigned ;;
+          2) echo replica 1 cache-redis-2.shop.svc 6379 ;;
+          *) exit 1 ;;
+        esac
+        """);
+    stub("valkey-server", "echo \"$@\"");
+
+    assertThat(runWithStub("", "start-redis.sh")).contains("--replicaof 127.0.0.1 0");
+  }
+
+  @Test
   void theHookOfAnUninstallSucceedsWithoutTheSupervisors() throws IOException {
     assertThat(runInSharedGroup("leave.sh false")).contains("sentinel remove m");
   }

@@ -111,7 +111,8 @@ public final class HookCommand {
             + " which cannot give a role, the server keeps the one that it has saved.",
         "",
         "In a lossless group, it prints 'replicaof 127.0.0.1 0' without that wait. The server then has"
-            + " no role until the supervisors give it one."
+            + " no role until the supervisors give it one. In any group, it prints the same for a server"
+            + " whose files may be the better copy, and for an outdated master while failovers are paused."
       },
       exitCodeList = {
         "0:the directive is on standard output",

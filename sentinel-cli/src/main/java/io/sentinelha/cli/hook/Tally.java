@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -75,7 +76,17 @@ final class Tally {
         .filter(vote -> isMajority(vote.getValue().size()))
         .map(Map.Entry::getKey)
         .findAny()
+        .or(this::withoutRole)
         .orElse(List.of());
+  }
+
+  /** Supervisors that disagree on whether a replica may sync decide that once it runs. */
+  private Optional<List<String>> withoutRole() {
+    Set<String> voters = new HashSet<>();
+    votes.forEach((vote, ids) -> voters.addAll(vote.indexOf("replica") == 0 ? ids : Set.of()));
+    return votes.keySet().stream()
+        .filter(vote -> vote.indexOf("unassigned") == DETAIL && isMajority(voters.size()))
+        .findAny();
   }
 
   /** Whether that many further supervisors could change the result. */

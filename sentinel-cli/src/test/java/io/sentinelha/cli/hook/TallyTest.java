@@ -68,6 +68,16 @@ final class TallyTest {
     assertThat(tally.needsRedisSentinels()).isFalse();
   }
 
+  @ParameterizedTest
+  @CsvSource({"replica, true", "master, false"})
+  void aVoteForAReplicaAlsoAllowsAStartWithoutARole(String role, boolean starts) {
+    Tally three = new Tally(3);
+    three.addVote("a", List.of("replica", "4", "127.0.0.1", "0", "unassigned"));
+    three.addVote("b", List.of(role, "4", "10.0.0.1", "6379"));
+
+    assertThat(three.answer().contains("unassigned")).isEqualTo(starts);
+  }
+
   @Test
   void answersWithoutARoleAgreeAcrossEpochs() {
     Tally three = new Tally(3);

@@ -32,9 +32,10 @@ public record NodeFiles(Kind kind, String replicationId, long offset) {
   }
 
   /**
-   * Whether a running replica has writes that these files lack. Offsets run on across replication
-   * IDs, so a snapshot from before a promotion can be compared too. A final snapshot cannot be of
-   * an earlier ID, so a replica with another ID has a history that the group has left.
+   * Whether a running replica has, or probably has, writes that these files lack. Offsets run on
+   * across replication IDs, so a snapshot from before a promotion can be compared too. A final
+   * snapshot cannot be of an earlier ID, so a replica with another ID has a history that the group
+   * has left.
    *
    * @param node the master that has these files, as it was last seen
    */
@@ -43,11 +44,15 @@ public record NodeFiles(Kind kind, String replicationId, long offset) {
       return false;
     }
     History theirs = replica.history().get();
+    boolean replicatesFromNode = replica.follows().equals(Optional.of(node.address()));
+    if (kind == Kind.SNAPSHOT && replicatesFromNode && theirs.offset() <= 1) {
+      // It has loaded an append-only file, which has no position but gets every write.
+      return true;
+    }
     if (equals(SNAPSHOT_WITHOUT_ID)) {
       // The master's last history began after this snapshot, when a replica attached.
       return node.history().filter(last -> last.id().equals(theirs.id())).isPresent();
     }
-    boolean replicatesFromNode = replica.follows().equals(Optional.of(node.address()));
     boolean hasMoreOfSameId = theirs.heldOf(replicationId) > offset;
     return switch (kind) {
       case NONE -> true;

@@ -4,6 +4,7 @@ import static io.sentinelha.core.lifecycle.NodeAnswer.tryAgain;
 import static java.util.stream.Collectors.joining;
 
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.LeftAlone;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.core.info.NodeFacts;
@@ -42,7 +43,7 @@ public record NodeStart(
       return NodeAnswer.CHANGING;
     }
     if (!node.matches(master().address())) {
-      return NodeAnswer.of(Kind.REPLICA);
+      return NodeAnswer.of(mayBeBetterCopy() ? Kind.UNASSIGNED : Kind.REPLICA);
     }
     if (hasLatestData) {
       return resume();
@@ -58,6 +59,15 @@ public record NodeStart(
         && master().nodes().allMatch(n -> NodeFacts.of(n).lossless().report().isEmpty())
         && !master().replicas().isEmpty()
         && node.in(master()).isPresent();
+  }
+
+  /** A start as a replica would erase the files, although the supervisors may not do that. */
+  private boolean mayBeBetterCopy() {
+    return files.kind() != NodeFiles.Kind.NONE
+        && node.in(master())
+            .map(known -> master().leftAlone().get(known.address()))
+            .filter(why -> why == LeftAlone.ONLY_COPY || why == LeftAlone.IN_MONITOR_LINE)
+            .isPresent();
   }
 
   /** Only a primary's master may take writes, even until the supervisors first reach it. */
@@ -99,7 +109,7 @@ public record NodeStart(
     return master().node().isDown()
         ? NodeAnswer.of(Kind.FAILOVER)
         : tryAgain(
-            "this node was the master, and its snapshot lacks writes of %s; a replica takes over"
+            "this node was the master, and its snapshot may lack writes of %s; a replica takes over"
                 .formatted(listed(ahead)));
   }
 

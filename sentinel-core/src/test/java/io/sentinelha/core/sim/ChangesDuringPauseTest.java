@@ -106,7 +106,7 @@ final class ChangesDuringPauseTest {
     restartInPause(StartupData.OLD, downMillis);
     assertThat(master.data().writes()).isLessThan(world.data(2).data().writes());
 
-    master.promoteByHand();
+    world.supervisor(1).ask(id -> new Event.KeepCopy(id, MASTER, master.address), reply -> {});
     world.run(resumedAfterMillis);
     pauseFor(0);
     world.run(20_000);

@@ -222,6 +222,49 @@ final class NodeLifecycleTest extends StockScenario {
     assertThat(status()).contains("the one with less data may be promoted", "sentinel pause");
   }
 
+  @Test
+  void aSnapshotFromBeforeACrashYieldsToAppendOnlyFiles() {
+    SimulatedDataServer master = start(2, SETTINGS);
+    long written = world.data(2).data().writes();
+    powerCycle();
+    for (SimulatedDataServer replica : replicas()) {
+      replica.isAppendOnly = true;
+      replica.restart(StartupData.DATA);
+    }
+    NodeFiles old = new NodeFiles(NodeFiles.Kind.SNAPSHOT, master.data().stream(), 5);
+
+    assertThat(startWithin(2 * DELAY_MILLIS, master, StartupData.OLD, old)).isTrue();
+
+    assertThat(master.isMaster()).isFalse();
+    assertAllHave(written);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"DATA", "EMPTY"})
+  void aLateServerWithFilesDoesNotCopyAStaleReplicaThatTookOver(StartupData files) {
+    SimulatedDataServer master = start(2, SETTINGS);
+    SimulatedDataServer stale = world.data(3);
+    world.servers().forEach(server -> server.isAppendOnly = true);
+    stale.kill();
+    world.run(30_000);
+    long written = master.data().writes();
+    powerCycle();
+    stale.restart(StartupData.DATA);
+    awaitMaster(stale, 2 * DELAY_MILLIS);
+    world.run(3_000);
+
+    assertThat(startWithin(3_000, master, files)).isTrue();
+    world.run(30_000);
+
+    if (files == StartupData.EMPTY) {
+      assertThat(master.isLinked()).isTrue();
+    } else {
+      assertThat(master.follows()).contains(NodeSnapshot.NO_MASTER);
+      assertThat(master.data().writes()).isEqualTo(written);
+      assertThat(status()).contains("left-alone");
+    }
+  }
+
   /** The replica was off while the group went back to an older snapshot, and took new writes. */
   @Test
   void aFinalSnapshotWinsAgainstALongerHistoryThatTheGroupHasLeft() {

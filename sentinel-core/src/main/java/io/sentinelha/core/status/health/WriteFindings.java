@@ -189,7 +189,7 @@ record WriteFindings(
         Remedy.of("to let the node with the most data take over, run: ")
             .then(commands.sentinel(facts.confirmations().isPaused() ? "resume" : "failover"))
             .then(". If you have restored a backup on the master, erase the replicas' data instead")
-            .withLastResort(commands.sentinel("failover", "--keep", node.address().toString())));
+            .withLastResort(commands.keep(node.address())));
   }
 
   /** The supervisors may never have seen those replicas, so this relies on the master's INFO. */

@@ -49,8 +49,14 @@ public record DemotedMaster(EngineContext ctx, MonitoredMaster master) {
             || master.replicas().stream()
                 .filter(r -> !master.topology.isUnrelated(r))
                 .map(DataNode::data)
-                .filter(data -> data.hasKeys() && data.history().isPresent())
-                .anyMatch(data -> own.history().isPresent() && !data.isContainedIn(own)));
+                .anyMatch(data -> data.hasKeys() && mayLack(own, data)));
+  }
+
+  /** An append-only file has no position, but gets the writes that a snapshot misses. */
+  private static boolean mayLack(NodeData own, NodeData other) {
+    return other.history().isPresent()
+        ? own.history().isPresent() && !other.isContainedIn(own)
+        : other.stats().isAppendOnly() && !own.stats().isAppendOnly();
   }
 
   /**
