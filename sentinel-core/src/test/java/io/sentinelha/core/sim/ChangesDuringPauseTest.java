@@ -91,6 +91,20 @@ final class ChangesDuringPauseTest {
             server -> server.data().writes() > writes && server.data().contains((int) writes));
   }
 
+  @ParameterizedTest
+  @CsvSource({"true", "false"})
+  void aSnapshotWithoutAReplicationIdIsBehindButAnAppendOnlyFileIsNot(boolean isSnapshot) {
+    pauseFor(600_000);
+    world.run(500);
+    master.isAppendOnly = true; // For a start without a replication ID.
+    restartMaster(StartupData.OLD, 100);
+    master.isAppendOnly = !isSnapshot;
+
+    world.run(3_000);
+
+    assertThat(master.isMaster()).isEqualTo(!isSnapshot);
+  }
+
   @Test
   void aMasterWithAllItsDataGoesOn() {
     restartInPause(StartupData.DATA, 5_000);

@@ -219,7 +219,7 @@ final class NodeLifecycleTest extends StockScenario {
 
     world.run(5_000);
 
-    assertThat(status()).contains("the one with less data may be promoted", "sentinel pause");
+    assertThat(status()).contains("nothing shows which has the last writes", "--keep");
   }
 
   @Test
