@@ -56,7 +56,7 @@ sim: ## simulate SEEDS (default 1000) seeds, or one SEED with its transcript
 	bin/sim $(if $(SEED),--seed $(SEED),--seeds $(or $(SEEDS),1000))
 
 explore: ## simulate random seeds, then compare random commands with redis-server; SECONDS_EACH (default 600)
-	bin/sim --promised-only --seeds 1 --random-for $(or $(SECONDS_EACH),600)
+	bin/sim --seeds 1 --random-for $(or $(SECONDS_EACH),600)
 	bin/diff --seconds $(or $(SECONDS_EACH),600) --seed random
 
 kube-check: ## run the Helm chart through drains and failures on a local Kubernetes cluster; needs root

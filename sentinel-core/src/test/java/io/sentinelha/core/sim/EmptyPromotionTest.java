@@ -3,15 +3,12 @@ package io.sentinelha.core.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.sim.SimulatedDataServer.StartupData;
-import io.sentinelha.core.sim.check.LossWindowChecker;
+import io.sentinelha.core.sim.check.ErasureChecker;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * After an empty replica is promoted, no node that has the data is erased. That takes two faults,
- * so it is no promise, and rare seeds break it. These scripts do not depend on a seed's luck.
- */
+/** After an empty replica is promoted, no node that has the data is erased. */
 final class EmptyPromotionTest extends StockScenario {
 
   @ParameterizedTest
@@ -21,9 +18,11 @@ final class EmptyPromotionTest extends StockScenario {
   })
   void theNodesThatReturnKeepTheirData(int replicas, boolean hang, long returnMillis) {
     world = SimulationRun.of(1, 3, replicas, SETTINGS);
-    world.observe(new LossWindowChecker(world));
     world.configureReplication(60_000, 300, 1_000);
     world.addClient(SimulationRun.MASTER, true, 100);
+    world.observe(
+        new ErasureChecker(
+            world, new ErasureChecker.Bounds(SETTINGS, 10_000, false), InvariantViolation.END_RUN));
     world.run(25_000);
     SimulatedDataServer empty = world.data(2);
     List<SimulatedDataServer> copies = world.servers().stream().filter(s -> s != empty).toList();

@@ -1,10 +1,18 @@
 package io.sentinelha.core.sim;
 
+import java.util.function.Consumer;
+
 /**
  * Thrown when a simulation run violates an invariant. The message has the seed and the virtual
  * time.
  */
 public final class InvariantViolation extends AssertionError {
+
+  /** The usual way for a checker to report a violation. */
+  public static final Consumer<InvariantViolation> END_RUN =
+      violation -> {
+        throw violation;
+      };
 
   private static final long serialVersionUID = 1;
 

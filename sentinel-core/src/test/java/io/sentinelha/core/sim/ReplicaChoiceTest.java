@@ -7,7 +7,7 @@ import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.core.forecast.Forecast;
 import io.sentinelha.core.forecast.WhatIf;
 import io.sentinelha.core.sim.SimulatedDataServer.SyncFault;
-import io.sentinelha.core.sim.check.LossWindowChecker;
+import io.sentinelha.core.sim.check.ErasureChecker;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,9 +20,11 @@ final class ReplicaChoiceTest {
 
   private static SimulationRun group(int replicas, PrimarySettings settings) {
     SimulationRun world = SimulationRun.of(1, 3, replicas, settings);
-    world.observe(new LossWindowChecker(world));
     world.configureReplication(60_000, 300, 1_000);
     world.addClient(SimulationRun.MASTER, true, 200);
+    world.observe(
+        new ErasureChecker(
+            world, new ErasureChecker.Bounds(settings, 10_000, false), InvariantViolation.END_RUN));
     world.runUntil("the supervisors have met", world::isDiscoveryComplete, 30_000);
     world.run(12_000);
     return world;

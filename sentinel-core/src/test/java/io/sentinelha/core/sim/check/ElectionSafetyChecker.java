@@ -211,7 +211,9 @@ public final class ElectionSafetyChecker implements SimulationObserver {
   public void saveRequested(SimulatedSentinel who, DurableState state) {
     for (DurableState.Primary p : state.primaries()) {
       Endpoint before = addresses.put(new Subject(who.index, p.name()), p.address());
-      if (Objects.equals(before, p.address())) {
+      // A peer's request can reach a simulated supervisor before its first start.
+      if (Objects.requireNonNullElse(before, who.persistedState(p.name()).address())
+          .equals(p.address())) {
         continue;
       }
       PromotionCommand order = orders.get(new Term(p.name(), p.configEpoch().value()));

@@ -114,17 +114,7 @@ public final class ErasureChecker implements SimulationObserver {
 
   private final BitSet acknowledged = new BitSet();
 
-  /** Throws at the first violation. Create it after all hosts. */
-  public ErasureChecker(SimulationRun world, Bounds bounds) {
-    this(
-        world,
-        bounds,
-        violation -> {
-          throw violation;
-        });
-  }
-
-  /** Reports each violation, and lets the run go on. */
+  /** Create it after all hosts. */
   public ErasureChecker(SimulationRun world, Bounds bounds, Consumer<InvariantViolation> report) {
     this.world = world;
     this.bounds = bounds;

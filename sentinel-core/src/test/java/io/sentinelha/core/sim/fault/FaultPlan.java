@@ -9,6 +9,7 @@ import io.sentinelha.core.engine.WriteSafety;
 import io.sentinelha.core.sim.SimulatedDataServer;
 import io.sentinelha.core.sim.SimulatedSupervisor;
 import io.sentinelha.core.sim.SimulationRun;
+import io.sentinelha.core.sim.check.ErasureChecker;
 import io.sentinelha.quorum.Epoch;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -182,6 +183,11 @@ public record FaultPlan(
     }
     faults.sort((a, b) -> Long.compare(a.at(), b.at()));
     return List.copyOf(faults);
+  }
+
+  public ErasureChecker.Bounds bounds() {
+    return new ErasureChecker.Bounds(
+        settings, periods.getOrDefault(TunablePeriod.INFO_PERIOD, 10_000L), false);
   }
 
   /** Builds the simulation, without scheduling its faults. */

@@ -1,8 +1,8 @@
 package io.sentinelha.core.sim.mutation;
 
+import io.sentinelha.core.sim.check.ErasureChecker;
 import io.sentinelha.core.sim.check.FailoverDelayChecker;
-import io.sentinelha.core.sim.check.LeftAloneNodes;
-import io.sentinelha.core.sim.check.LossWindowChecker;
+import io.sentinelha.core.sim.check.UnrelatedServerChecker;
 import io.sentinelha.core.sim.fault.FaultPlan;
 import io.sentinelha.core.sim.run.LostMasterDrill;
 import java.util.List;
@@ -319,19 +319,19 @@ record SourceMutation(
               "reason().isPresent()"),
           engine(
               "the only copy is erased",
-              LossWindowChecker.RULE,
+              ErasureChecker.RULE,
               "failover.RoleCommands",
               "ProvenanceRules.holdsOnlyCopyFor(node, target)",
               "false"),
           engine(
               "an unrelated server is erased",
-              LeftAloneNodes.RULE,
+              UnrelatedServerChecker.RULE,
               "model.Topology",
               "(node.provenance().isUnrelated() ||",
               "(false ||"),
           engine(
               "priority of a lagging replica counts",
-              LossWindowChecker.RULE,
+              ErasureChecker.RULE,
               "failover.ReplicaData",
               "if (isCurrent(r, c)) {",
               "if (r.offset() >= 0) {"),

@@ -3,7 +3,6 @@ package io.sentinelha.core.sim.run;
 import io.sentinelha.core.sim.InvariantViolation;
 import io.sentinelha.core.sim.SimulationRun;
 import io.sentinelha.core.sim.check.ElectionSafetyChecker;
-import io.sentinelha.core.sim.check.LossWindowChecker;
 import io.sentinelha.core.sim.check.WriteLedger;
 import io.sentinelha.core.sim.fault.FaultKind;
 import io.sentinelha.core.sim.fault.FaultPlan;
@@ -71,10 +70,5 @@ public record RunOutcome(
 
   public boolean hasPassed() {
     return rule.isEmpty();
-  }
-
-  /** Whether the run ended at the one check that exceeds the promises. */
-  boolean isUnpromisedLoss() {
-    return message.contains(LossWindowChecker.AFTER_EMPTY_PROMOTION);
   }
 }

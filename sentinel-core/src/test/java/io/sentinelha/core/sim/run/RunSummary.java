@@ -25,7 +25,6 @@ final class RunSummary {
   private final AvailabilitySummary afterSingleFault = new AvailabilitySummary();
   private long worlds;
   private long violations;
-  private long tolerated;
   private long millis;
   private long writes;
   private long acknowledged;
@@ -61,11 +60,6 @@ final class RunSummary {
     addBroken("nothing throws", seed, message);
   }
 
-  synchronized void addTolerated() {
-    worlds++;
-    tolerated++;
-  }
-
   private void addBroken(String rule, long seed, String message) {
     violations++;
     rules.merge(rule, 1L, Long::sum);
@@ -87,7 +81,6 @@ final class RunSummary {
     Map<String, Object> all = new LinkedHashMap<>();
     all.put("worlds", worlds);
     all.put("violations", violations);
-    all.put("tolerated", tolerated);
     all.put("violations_by_rule", new TreeMap<>(rules));
     all.put("broken", broken.stream().map(b -> Map.of(b.seed(), b.message())).toList());
     all.put("seconds", Math.round(seconds * 10) / 10.0);

@@ -5,12 +5,13 @@ import io.sentinelha.core.sim.SimulationRun;
 import io.sentinelha.core.sim.check.ConvergenceChecker;
 import io.sentinelha.core.sim.check.ElectionSafetyChecker;
 import io.sentinelha.core.sim.check.EpochDurabilityChecker;
+import io.sentinelha.core.sim.check.ErasureChecker;
 import io.sentinelha.core.sim.check.FailoverDelayChecker;
-import io.sentinelha.core.sim.check.LeftAloneNodes;
-import io.sentinelha.core.sim.check.LossWindowChecker;
+import io.sentinelha.core.sim.check.LeftAloneOperator;
 import io.sentinelha.core.sim.check.QuorumAgreementChecker;
 import io.sentinelha.core.sim.check.ReplicaPreferenceChecker;
 import io.sentinelha.core.sim.check.ReplicationHistoryChecker;
+import io.sentinelha.core.sim.check.UnrelatedServerChecker;
 import io.sentinelha.core.sim.check.WriteGaps;
 import io.sentinelha.core.sim.check.WriteInvariant;
 import io.sentinelha.core.sim.check.WriteLedger;
@@ -38,7 +39,7 @@ public final class SeedRun {
   private final WriteLedger ledger;
   private final WriteGaps gaps;
   private final ConvergenceChecker settlement;
-  private final LeftAloneNodes leftAlone;
+  private final LeftAloneOperator leftAlone;
 
   private SeedRun(long seed, boolean lines) {
     this.plan = FaultPlan.of(seed);
@@ -49,8 +50,8 @@ public final class SeedRun {
     EpochDurabilityChecker promises = new EpochDurabilityChecker(world);
     this.leadership = new ElectionSafetyChecker(world, promises, plan.quorum());
     this.ledger = new WriteLedger(world);
-    LossWindowChecker lossWindow = new LossWindowChecker(world);
-    this.leftAlone = new LeftAloneNodes(world, lossWindow);
+    ErasureChecker erasures = new ErasureChecker(world, plan.bounds(), InvariantViolation.END_RUN);
+    this.leftAlone = new LeftAloneOperator(world, erasures);
     this.gaps = new WriteGaps(world);
     this.settlement = new ConvergenceChecker(world);
     world.observe(promises);
@@ -58,10 +59,10 @@ public final class SeedRun {
     world.observe(new QuorumAgreementChecker(world, plan.quorum(), FaultPlan.LONGEST_FAULT_MILLIS));
     world.observe(new ReplicationHistoryChecker(world));
     world.observe(new ReplicaPreferenceChecker(world));
-    world.observe(lossWindow);
+    world.observe(erasures);
     world.observe(new WritePauseChecker(world));
     world.observe(new FailoverDelayChecker(world));
-    world.observe(leftAlone);
+    world.observe(new UnrelatedServerChecker(world, InvariantViolation.END_RUN));
     world.observe(ledger);
     world.observe(gaps);
   }
@@ -103,7 +104,7 @@ public final class SeedRun {
         lost,
         leadership,
         settledAfter,
-        new Availability(gaps.totalMillis(), List.of(), false),
+        new Availability(gaps.totalMillis(), leftAlone.steps(), false),
         violation);
   }
 

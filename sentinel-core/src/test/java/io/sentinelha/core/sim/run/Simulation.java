@@ -28,7 +28,6 @@ public final class Simulation {
 
   private final RunSummary tally = new RunSummary();
   private final int threads;
-  private final boolean isPromisedOnly;
   private final LongFunction<RunOutcome> worlds;
   private final PrintStream err;
   private final AtomicBoolean died = new AtomicBoolean();
@@ -36,7 +35,6 @@ public final class Simulation {
 
   private Simulation(SimulationOptions request, LongFunction<RunOutcome> worlds, PrintStream err) {
     this.threads = request.threads();
-    this.isPromisedOnly = request.isPromisedOnly();
     this.worlds = n -> worlds.apply(request.nthSeed().applyAsLong(n));
     this.err = err;
   }
@@ -170,11 +168,6 @@ public final class Simulation {
       String message = "seed " + seed + ": nothing throws: " + e;
       tally.addThrown(seed, message);
       err.println("BROKEN " + message);
-      return;
-    }
-    if (isPromisedOnly && outcome.isUnpromisedLoss()) {
-      tally.addTolerated();
-      err.println("TOLERATED " + outcome.message());
       return;
     }
     tally.add(outcome);

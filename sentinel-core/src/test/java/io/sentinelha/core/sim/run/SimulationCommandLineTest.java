@@ -2,7 +2,7 @@ package io.sentinelha.core.sim.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.core.sim.check.LossWindowChecker;
+import io.sentinelha.core.sim.check.OperatorStep;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -44,18 +44,29 @@ final class SimulationCommandLineTest {
     if (seed == 3) {
       throw new StackOverflowError("too deep");
     }
-    Optional<String> rule = Optional.of(LossWindowChecker.RULE).filter(any -> seed >= 100);
-    String message = seed == 100 ? LossWindowChecker.AFTER_EMPTY_PROMOTION : "";
+    Optional<String> rule = Optional.of("a rule").filter(any -> seed == 100);
+    List<OperatorStep> steps = seed % 2 == 0 ? List.of(OperatorStep.BETTER_COPY) : List.of();
+    Optional<Availability> availability = Optional.of(new Availability(seed, steps, seed == 10));
     return new RunOutcome(
-        seed, 0, 1, 0, 0, Map.of(), 0, 0, List.of(), Optional.empty(), rule, message, List.of());
+        seed, 0, 1, 0, 0, Map.of(), 0, 0, List.of(), availability, rule, "", List.of());
   }
 
   @Test
-  void onlyALossAfterAnEmptyPromotionIsToleratedAndOnlyOnRequest() throws Exception {
-    assertThat(run("--from", "100", "--seeds", "1", "--promised-only")).isZero();
-    assertThat(text(err)).contains("TOLERATED");
+  void aViolationFailsTheRun() throws Exception {
     assertThat(run("--from", "100", "--seeds", "1")).isEqualTo(1);
-    assertThat(run("--from", "101", "--seeds", "1", "--promised-only")).isEqualTo(1);
+    assertThat(text(out)).contains("\"a rule\" : 1");
+  }
+
+  @Test
+  void theSummaryCountsSingleFaultsApart() throws Exception {
+    assertThat(run("--from", "10", "--seeds", "3")).isZero();
+    assertThat(text(out))
+        .containsSubsequence(
+            "\"millis_without_writes_mean\" : 11",
+            "\"better_copy\" : 2",
+            "availability_after_a_single_fault",
+            "\"millis_without_writes_mean\" : 10",
+            "\"better_copy\" : 1");
   }
 
   @ParameterizedTest

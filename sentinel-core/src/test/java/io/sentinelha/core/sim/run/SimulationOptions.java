@@ -21,8 +21,7 @@ record SimulationOptions(
     long randomSeconds,
     Optional<Long> only,
     Optional<Path> json,
-    int threads,
-    boolean isPromisedOnly) {
+    int threads) {
 
   static final String USAGE =
       """
@@ -36,7 +35,6 @@ record SimulationOptions(
         --json FILE           also write the summary to FILE
         --lossless            only runs with write-safety lossless; a third of them lose a disk
         --lost-disk           only those that lose a disk
-        --promised-only       report, but accept, a loss after an empty replica was promoted
         --threads N           default: one for each core
         --mutations           list the deliberate bugs and the seeds that detect them
         --help                print this help
@@ -54,7 +52,6 @@ record SimulationOptions(
    */
   static SimulationOptions read(List<String> args) {
     boolean help = false;
-    boolean isPromisedOnly = false;
     LongUnaryOperator nthSeed = n -> n;
     long from = 1;
     Optional<Long> seeds = Optional.empty();
@@ -70,7 +67,6 @@ record SimulationOptions(
         case "--seeds" -> seeds = Optional.of(positive(option, left, Long.MAX_VALUE));
         case "--lossless" -> nthSeed = FaultPlan::losslessSeed;
         case "--lost-disk" -> nthSeed = FaultPlan::lostDiskSeed;
-        case "--promised-only" -> isPromisedOnly = true;
         case "--from" -> from = number(option, value(option, left));
         case "--random-for" -> randomSeconds = positive(option, left, Integer.MAX_VALUE);
         case "--seed" -> only = Optional.of(number(option, value(option, left)));
@@ -82,8 +78,7 @@ record SimulationOptions(
       }
     }
     long count = seeds.orElse(randomSeconds > 0 ? 0L : DEFAULT_SEEDS);
-    return new SimulationOptions(
-        help, nthSeed, from, count, randomSeconds, only, json, threads, isPromisedOnly);
+    return new SimulationOptions(help, nthSeed, from, count, randomSeconds, only, json, threads);
   }
 
   private static String value(String option, Queue<String> left) {

@@ -16,14 +16,13 @@ final class SimulationTest {
 
   private static final long SEEDS = 400;
 
-  /** {@code EmptyPromotionTest} scripts the check that a few seeds break by chance. */
   @Test
   void noSeedViolatesAnInvariant() {
     List<String> broken =
         LongStream.rangeClosed(1, 200)
             .parallel()
             .mapToObj(SeedRun::of)
-            .filter(outcome -> !outcome.hasPassed() && !outcome.isUnpromisedLoss())
+            .filter(outcome -> !outcome.hasPassed())
             .map(RunOutcome::message)
             .toList();
 
