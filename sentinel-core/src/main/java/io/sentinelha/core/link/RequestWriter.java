@@ -62,6 +62,9 @@ final class RequestWriter {
 
   private boolean isStoppingEviction;
 
+  /** Whether the node was paused for a switchover, and may be demoted. */
+  private volatile boolean awaitsDemotion;
+
   RequestWriter(Effect.Open open, CommandSender to, Consumer<Event> sink, NodeErrorLog errorLog) {
     this.link = open.link();
     this.attempt = open.attempt();
@@ -280,6 +283,9 @@ final class RequestWriter {
     abortFailover(change); // In the transaction, so that no paused write runs before SLAVEOF.
     to.text(queued::add, "SLAVEOF", host, port);
     persistAndDisconnect(change);
+    if (awaitsDemotion && isPlainDemotion(change)) {
+      to.sendIgnoringReply("CLIENT", "UNPAUSE"); // Or it would block the first that reconnect.
+    }
     unconfirmedRoleChange = Optional.of(change);
     to.transaction(
         answer -> {
@@ -290,6 +296,12 @@ final class RequestWriter {
           done.accept(error);
         },
         "EXEC");
+  }
+
+  /** A fence may be undone, and a command with an epoch refused, so both leave the pause. */
+  private static boolean isPlainDemotion(LinkRequest.ChangeRole change) {
+    return change.epoch().isEmpty()
+        && change.master().filter(master -> !master.equals(NodeSnapshot.NO_MASTER)).isPresent();
   }
 
   private void abortFailover(LinkRequest.ChangeRole change) {
@@ -350,11 +362,13 @@ final class RequestWriter {
           sink.accept(new Event.WritesPaused(link, attempt, error));
         };
     if (pause.millis() == 0) {
+      awaitsDemotion = false;
       pings.resume();
       unconfirmedRoleChange.ifPresent(this::repeatDemotion);
       to.list(done, "CLIENT", "UNPAUSE");
     } else {
       if (pause.requiresReplicaOf()) {
+        awaitsDemotion = true;
         PermissionProbe.demotion(to, errors::add);
       }
       pings.suspend(pause.millis());

@@ -133,6 +133,26 @@ final class RoleChangeRequestTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({"true, CLIENT UNPAUSE", "false, CLIENT KILL TYPE slave"})
+  void theDemotionOfASwitchoverEndsItsPauseInTheTransactionButAFenceDoesNot(
+      boolean isDemotion, String last) throws Exception {
+    try (LinksUnderTest links = new LinksUnderTest();
+        ScriptedServer server =
+            new ScriptedServer(ScriptedServer.answering(heard, request -> "+OK"))) {
+      links.open(server.address(), ChannelKind.COMMAND);
+      links.next(Event.ChannelOpened.class);
+      links.send(new LinkRequest.PauseWrites(1_000, false, true));
+      links.next(Event.WritesPaused.class);
+
+      Endpoint master = isDemotion ? target : NodeSnapshot.NO_MASTER;
+      links.send(new LinkRequest.ChangeRole(Optional.of(master), Guard.OFF, false));
+      links.next(Event.RoleChangeAnswered.class);
+
+      assertThat(heard).endsWith(last, "EXEC");
+    }
+  }
+
   @Test
   void aPendingFailoverIsAbortedInTheTransactionAndMayBeOverAlready() throws Exception {
     String replies = "*5\r\n-ERR No failover in progress.\r\n+OK\r\n+OK\r\n:0\r\n:0";
