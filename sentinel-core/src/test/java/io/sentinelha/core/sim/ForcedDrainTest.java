@@ -101,6 +101,17 @@ final class ForcedDrainTest extends StockScenario {
   }
 
   @Test
+  void anOperatorWhoNamesTheCopyToKeepOverrulesIt() {
+    SimulatedDataServer master = aheadOfItsReplicas();
+    SimulatedDataServer kept = world.data(3);
+
+    world.supervisor(1).ask(id -> new Event.KeepCopy(id, MASTER, kept.address), reply -> {});
+
+    awaitMaster(kept, FAILOVER_MILLIS);
+    world.runUntil("the master is demoted", () -> !master.isMaster(), FAILOVER_MILLIS);
+  }
+
+  @Test
   void aMasterThatHangsIsReplaced() {
     aheadOfItsReplicas().pause();
 

@@ -10,6 +10,7 @@ import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.testkit.Slow;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -89,6 +90,35 @@ final class HandoverTest {
     world.run(2_000);
     assertThat(world.data(1).isMaster()).isTrue();
     assertThat(acknowledged.size()).isGreaterThan(before + 100);
+  }
+
+  @Test
+  void aTargetFromWhichTheOthersCannotReplicateIsNotPromoted() {
+    SimulationRun world = busy(1);
+    world.network.cut(world.data(2), world.data(3));
+    requestHandover(world);
+    world.run(3_000);
+
+    assertThat(world.supervisor(1).notices.stream().map(Notice::event))
+        .contains("-failover-abort-no-good-slave")
+        .doesNotContain("+selected-slave");
+    assertThat(world.allAgreeOn(world.data(1))).isTrue();
+    assertThat(List.of(world.data(2), world.data(3)))
+        .allMatch(r -> r.isLinked() && r.follows().equals(Optional.of(world.data(1).address)));
+    int before = acknowledged.size();
+    world.run(2_000);
+    assertThat(acknowledged.size()).isGreaterThan(before + 100);
+  }
+
+  @Test
+  void anotherReplicaThatHangsDoesNotStopTheHandover() {
+    SimulationRun world = busy(1);
+    world.data(2).setPriority(1);
+    world.run(11_000); // Wait for the next INFO.
+    world.data(3).pause();
+    requestHandover(world);
+
+    world.runUntil("a new master", () -> world.allAgreeOn(world.data(2)), 3_000);
   }
 
   @Test

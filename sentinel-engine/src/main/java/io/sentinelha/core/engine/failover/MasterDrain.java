@@ -29,6 +29,7 @@ public record MasterDrain(EngineContext ctx, MonitoredMaster master) {
       case PAUSE -> awaitPause(stage);
       case CONNECTION -> awaitConnection(stage);
       case REPLICA -> awaitReplica(stage);
+      case TRIAL -> new SyncTrial(ctx, master).await(stage);
     }
   }
 
@@ -124,9 +125,7 @@ public record MasterDrain(EngineContext ctx, MonitoredMaster master) {
       new PreparedTarget(ctx, master).end(); // Another replica may have caught up.
     }
     boolean isLate = ctx.isDue(stage.since() + stepMillis());
-    boolean isPaused =
-        master.node().link.isOpen()
-            && ctx.now < stage.since() + new WritePause(ctx, master).millis();
+    boolean isPaused = new WritePause(ctx, master).holdsSince(stage.since());
     boolean isProtected = new WritePause(ctx, master).protectsMaster(stage.reason());
     // At the deadline, a forced failover stops waiting for the replica that it would prefer.
     boolean mayGoOn =
@@ -136,7 +135,9 @@ public record MasterDrain(EngineContext ctx, MonitoredMaster master) {
     Optional<DataNode> target =
         new KeptNode(ctx, master).of(stage).or(new Assessor(ctx, master)::switchoverTarget);
     if (isPaused && (mayGoOn || target.filter(r -> hasCaughtUp(r, stage)).isPresent())) {
-      master.advance(stage.toSelecting(ctx.now));
+      if (target.isEmpty() || !new SyncTrial(ctx, master).begin(stage, target.get())) {
+        master.advance(stage.toSelecting(ctx.now));
+      }
       new WritePause(ctx, master).send(false);
     } else if (isProtected) {
       if (isLate) {

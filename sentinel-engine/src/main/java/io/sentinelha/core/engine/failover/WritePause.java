@@ -37,6 +37,11 @@ public record WritePause(EngineContext ctx, MonitoredMaster master) {
     }
   }
 
+  /** Whether a pause that was sent at that moment is still in effect. */
+  boolean holdsSince(long moment) {
+    return master.node().link.isOpen() && ctx.now < moment + millis();
+  }
+
   /**
    * Whether the pause expired while this supervisor was stalled, and the promotion can still be
    * undone. The master may have accepted writes that the replica lacks.

@@ -197,7 +197,9 @@ public sealed interface Failover permits Failover.Active, Failover.Idle {
 
     public Transition<Draining> toDraining(long now) {
       return new Transition<>(
-          this, new Draining(attempt, now, since, Draining.Step.PROXIES, Draining.UNKNOWN));
+          this,
+          new Draining(
+              attempt, now, since, Draining.Step.PROXIES, Draining.UNKNOWN, Optional.empty()));
     }
   }
 
@@ -208,8 +210,10 @@ public sealed interface Failover permits Failover.Active, Failover.Idle {
    * @param since when the proxies were asked to hold, and then when the master was asked to pause
    * @param began when the failover began, which is when INFO was requested
    * @param finalOffset of the master, from its first INFO after the pause
+   * @param trial present in the step of that name
    */
-  record Draining(Attempt attempt, long since, long began, Step step, long finalOffset)
+  record Draining(
+      Attempt attempt, long since, long began, Step step, long finalOffset, Optional<Trial> trial)
       implements Abortable {
 
     public static final long UNKNOWN = Long.MAX_VALUE;
@@ -219,8 +223,12 @@ public sealed interface Failover permits Failover.Active, Failover.Idle {
       PROXIES,
       PAUSE,
       CONNECTION,
-      REPLICA
+      REPLICA,
+      TRIAL
     }
+
+    /** A replica that was told to replicate from the one that is to be promoted. */
+    public record Trial(DataNode follower, DataNode target) {}
 
     @Override
     public String wireName() {
@@ -228,21 +236,27 @@ public sealed interface Failover permits Failover.Active, Failover.Idle {
     }
 
     public Transition<Draining> pausing(long now) {
-      return new Transition<>(this, new Draining(attempt, now, began, Step.PAUSE, UNKNOWN));
+      return new Transition<>(this, new Draining(attempt, now, began, Step.PAUSE, UNKNOWN, trial));
     }
 
     public Transition<Draining> reconnecting() {
-      return new Transition<>(this, new Draining(attempt, since, began, Step.CONNECTION, UNKNOWN));
+      return new Transition<>(
+          this, new Draining(attempt, since, began, Step.CONNECTION, UNKNOWN, trial));
     }
 
     /** The master has confirmed the pause, which is the reply to a coordinated failover. */
     public Transition<Draining> paused() {
       Attempt next = reason() instanceof FailoverReason.Coordinated ? attempt.answered() : attempt;
-      return new Transition<>(this, new Draining(next, since, began, Step.REPLICA, UNKNOWN));
+      return new Transition<>(this, new Draining(next, since, began, Step.REPLICA, UNKNOWN, trial));
+    }
+
+    public Transition<Draining> trying(Trial begun, long now) {
+      return new Transition<>(
+          this, new Draining(attempt, now, began, Step.TRIAL, finalOffset, Optional.of(begun)));
     }
 
     public Transition<Draining> withFinalOffset(long offset) {
-      return new Transition<>(this, new Draining(attempt, since, began, step, offset));
+      return new Transition<>(this, new Draining(attempt, since, began, step, offset, trial));
     }
 
     public Transition<Selecting> toSelecting(long now) {

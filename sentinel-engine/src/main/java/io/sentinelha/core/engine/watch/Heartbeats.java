@@ -119,7 +119,7 @@ public record Heartbeats(EngineContext ctx, NodeIndex nodes) {
   private long infoPeriod(MonitoredMaster master, DataNode node) {
     long usual = ctx.tuning.of(TunablePeriod.INFO_PERIOD);
     if (master.failover() instanceof Failover.Draining d
-        && d.step() == Failover.Draining.Step.REPLICA) {
+        && (d.step() == Failover.Draining.Step.REPLICA || d.trial().isPresent())) {
       return Timings.FASTEST_POLL; // Writes are paused meanwhile.
     }
     if (master.failover() instanceof Failover.AwaitingPromotion a && a.chosen() == node) {
