@@ -13,6 +13,7 @@ import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.MemoryUse;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.Role;
+import io.sentinelha.core.engine.SyncDelaySettings;
 import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.model.NodeSnapshot;
 import java.util.ArrayList;
@@ -233,6 +234,16 @@ public final class SimulatedDataServer extends SimulatedHost {
   /** Whether it is the server of another application. */
   public boolean isUnrelated() {
     return isUnrelated;
+  }
+
+  /** Gives it a configuration file with {@code repl-diskless-sync no}, as before Redis 7. */
+  public void startFromOlderFile() {
+    config.startFromFile(Map.of(SyncDelaySettings.DISKLESS, "no", SyncDelaySettings.DELAY, "5"));
+  }
+
+  /** Whether it delays full syncs, or has a file in which the supervisors can make it do so. */
+  public boolean canDelayFullSyncs() {
+    return syncDelayMillis > 0 || (config.hasFile() && !config.isReadOnly && !config.isDenied);
   }
 
   /** Sets keys that no checker tracks. */

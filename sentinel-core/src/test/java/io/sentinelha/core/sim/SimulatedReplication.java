@@ -130,7 +130,7 @@ final class SimulatedReplication {
   }
 
   private boolean awaitsSnapshotOf(SimulatedDataServer source) {
-    return state == State.CONNECTING && source.syncDelayMillis > 0;
+    return state == State.CONNECTING && source.config.fullSyncDelayMillis() > 0;
   }
 
   /** As in INFO: -1 when there was no link since the start. */

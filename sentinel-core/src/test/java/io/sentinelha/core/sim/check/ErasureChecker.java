@@ -45,7 +45,8 @@ import java.util.function.Consumer;
  *       file has no offset, so INFO does not show the gap.
  *   <li>A replica copies its master unasked after that master has lost data, and the supervisors
  *       have no chance to step in. They need a majority that is not in tilt and reaches both nodes
- *       throughout, a replica that they may promote, and a master that delays full syncs.
+ *       throughout, a replica that they may promote, and a master that delays full syncs, or that
+ *       they can configure to.
  * </ul>
  */
 public final class ErasureChecker implements SimulationObserver {
@@ -347,7 +348,7 @@ public final class ErasureChecker implements SimulationObserver {
             .filter(member -> reachability.since(member, source) <= lossAt + SAMPLE_MILLIS)
             .toList();
     return replica.priority() > 0
-        && source.syncDelayMillis > 0
+        && source.canDelayFullSyncs()
         && reachability.isMajority(able.size())
         && able.stream()
             .allMatch(a -> able.stream().allMatch(b -> reachability.since(a, b) <= before));

@@ -14,6 +14,6 @@ public enum OperatorStep {
   MEMORY_LIMIT,
   /** No replica was promoted until the operator sent SENTINEL FAILOVER. */
   FORCED_FAILOVER,
-  /** The master refused writes until the operator brought a missing server back. */
+  /** The group took no writes until the operator brought a missing server back. */
   MISSING_SERVER
 }

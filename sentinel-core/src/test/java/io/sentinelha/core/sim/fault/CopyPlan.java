@@ -204,6 +204,9 @@ public record CopyPlan(
       server.setGuard(settings().enforcedGuard());
       server.isAppendOnly = persistence == Persistence.APPEND_ONLY;
       limitMemory(server, i);
+      if (syncDelayMillis == 0 && seed % 4 != 0) {
+        server.startFromOlderFile();
+      }
     }
     world.servers().getFirst().addKeys(KEYS);
     // The first syncs need no delay, which keeps the run short.

@@ -61,14 +61,20 @@ final class Mutant {
     ClassLoader loader = new Loader(Mutant.class.getClassLoader(), compiled);
     try {
       Class<?> entry = Class.forName(MutantEntryPoint.class.getName(), true, loader);
-      String method =
-          mutation.isOfCluster()
-              ? "brokenRuleOfCluster"
-              : mutation.isOfStandby() ? "brokenRuleOfStandby" : "brokenRule";
-      return new Mutant(loader, entry.getMethod(method, long.class));
+      return new Mutant(loader, entry.getMethod(entryPointOf(mutation), long.class));
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException(e);
     }
+  }
+
+  private static String entryPointOf(SourceMutation mutation) {
+    if (mutation.isOfCluster()) {
+      return "brokenRuleOfCluster";
+    }
+    if (mutation.isOfCopies()) {
+      return "brokenRuleOfCopies";
+    }
+    return mutation.isOfStandby() ? "brokenRuleOfStandby" : "brokenRule";
   }
 
   /** Runs a seed and returns the violated invariant, if any. */

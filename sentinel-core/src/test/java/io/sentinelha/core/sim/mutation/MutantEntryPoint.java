@@ -2,6 +2,7 @@ package io.sentinelha.core.sim.mutation;
 
 import io.sentinelha.core.sim.StandbyRun;
 import io.sentinelha.core.sim.cluster.RandomCluster;
+import io.sentinelha.core.sim.run.CopyRun;
 import io.sentinelha.core.sim.run.SeedRun;
 
 /** The entry point into a mutant. It is called across class loaders, so it uses only JDK types. */
@@ -21,6 +22,11 @@ public final class MutantEntryPoint {
   /** The same for the simulation of two sites. */
   public static String brokenRuleOfStandby(long seed) {
     return StandbyRun.of(seed).rule().orElse("");
+  }
+
+  /** The same for the simulation of copies that differ. */
+  public static String brokenRuleOfCopies(long seed) {
+    return CopyRun.of(seed).rule().orElse("");
   }
 
   /** Runs the failover simulation and returns the violated invariant, or an empty string. */

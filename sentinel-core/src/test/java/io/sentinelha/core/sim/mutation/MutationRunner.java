@@ -52,6 +52,9 @@ public final class MutationRunner {
     if (mutation.isOfStandby()) {
       return MutantEntryPoint.brokenRuleOfStandby(seed).isEmpty();
     }
+    if (mutation.isOfCopies()) {
+      return MutantEntryPoint.brokenRuleOfCopies(seed).isEmpty();
+    }
     return mutation.isOfCluster()
         ? MutantEntryPoint.brokenRuleOfCluster(seed).isEmpty()
         : MutantEntryPoint.brokenRule(seed).isEmpty();

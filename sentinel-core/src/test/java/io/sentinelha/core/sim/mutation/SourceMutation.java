@@ -56,6 +56,11 @@ record SourceMutation(
     return StandbyMutations.ALL.contains(this);
   }
 
+  /** Whether the simulation of copies that differ detects it. */
+  boolean isOfCopies() {
+    return breaks.equals(ErasureChecker.RULE);
+  }
+
   /** Whether the run of this seed executes the mutated code. */
   boolean isTriedBy(long seed) {
     return !LOSSLESS_ONLY.contains(type) || FaultPlan.isLossless(seed);
@@ -320,9 +325,15 @@ record SourceMutation(
           engine(
               "the only copy is erased",
               ErasureChecker.RULE,
-              "failover.RoleCommands",
-              "ProvenanceRules.holdsOnlyCopyFor(node, target)",
-              "false"),
+              "failover.EraseGate",
+              "case SPARED, UNKNOWN -> refusal;",
+              "case SPARED, UNKNOWN -> Permit.LAST_WRITES;"),
+          engine(
+              "a promoted replica evicts",
+              ErasureChecker.RULE,
+              "failover.EvictionSuspension",
+              "!MemoryFit.wouldEvict(stats, memory(master.node()))",
+              "stats != null"),
           engine(
               "an unrelated server is erased",
               UnrelatedServerChecker.RULE,
@@ -331,10 +342,10 @@ record SourceMutation(
               "(false ||"),
           engine(
               "priority of a lagging replica counts",
-              ErasureChecker.RULE,
-              "failover.ReplicaData",
-              "if (isCurrent(r, c)) {",
-              "if (r.offset() >= 0) {"),
+              "the greater offset is promoted",
+              "failover.ReplicaSelection",
+              "hasLessData(r, c) ? -ReplicaData.progress(r, c) : Long.MIN_VALUE",
+              "Long.MIN_VALUE"),
           engine(
               "priority 0 eligible",
               "a replica of priority 0 is not promoted",

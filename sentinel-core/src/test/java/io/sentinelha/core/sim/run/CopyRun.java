@@ -120,10 +120,8 @@ public final class CopyRun {
     CopyFaults faults = new CopyFaults(world, plan);
     faults.run();
     if (faults.areHostsMissing() && hasMajority() && !await(this::takesWrites)) {
-      endOutage();
-      if (!await(this::takesWrites)) {
-        steps.add(OperatorStep.MISSING_SERVER);
-      }
+      steps.add(
+          endOutage().filter(step -> await(this::takesWrites)).orElse(OperatorStep.MISSING_SERVER));
     }
     faults.returnMissingHosts();
     long calm = world.scheduler.now();
@@ -131,7 +129,7 @@ public final class CopyRun {
       if (await(this::resolveAndCheck)) {
         return world.scheduler.now() - calm;
       }
-      endOutage();
+      endOutage().ifPresent(steps::add);
     }
     throw new InvariantViolation(world, RECOVERS, convergence.divergence().orElse(""));
   }
@@ -161,7 +159,7 @@ public final class CopyRun {
   }
 
   /** Does what {@code status} asks for if the group has no master, or one that is out of memory. */
-  private void endOutage() {
+  private Optional<OperatorStep> endOutage() {
     SimulatedSupervisor asked =
         world.supervisors().stream().filter(SimulatedHost::isRunning).findFirst().orElseThrow();
     Optional<SimulatedDataServer> master =
@@ -170,11 +168,13 @@ public final class CopyRun {
             .flatMap(world::server)
             .filter(node -> node.isRunning() && node.isMaster());
     if (master.isEmpty()) {
-      steps.add(OperatorStep.FORCED_FAILOVER);
       asked.ask(id -> new Event.ForceFailover(id, MASTER), reply -> {});
-    } else if (master.get().isOutOfMemory()) {
-      steps.add(OperatorStep.MEMORY_LIMIT);
-      master.get().memory.removeLimit();
+      return Optional.of(OperatorStep.FORCED_FAILOVER);
     }
+    if (master.get().isOutOfMemory()) {
+      master.get().memory.removeLimit();
+      return Optional.of(OperatorStep.MEMORY_LIMIT);
+    }
+    return Optional.empty();
   }
 }
