@@ -129,6 +129,31 @@ final class PromotionMemoryTest {
     assertThat(world.servers()).allMatch(server -> server.memory.evicts());
   }
 
+  @ParameterizedTest
+  @EnumSource
+  void aSmallReplicaWithMoreDataPassesItOnAndKeepsItsPolicy(Kind kind) {
+    start(kind, SMALL, LARGE);
+    group.writeWithout(server(1), server(3));
+    world.run(100);
+    server(1).kill();
+
+    awaitMaster(3);
+    world.run(30_000);
+    group.writes.assertAllAreOn(server(3));
+    assertThat(server(3).isMaster()).isTrue();
+    assertThat(world.servers()).allMatch(server -> server.memory.evicts());
+  }
+
+  @Test
+  void aSmallReplicaThatWouldRefuseWritesIsPassedOverToo() {
+    start(Kind.ASYNCHRONOUS, SMALL, LARGE);
+    server(2).memory.setPolicy(NO_EVICTION);
+    server(1).kill();
+
+    awaitMaster(3);
+    assertThat(server(2).promotions).isZero();
+  }
+
   @Test
   void aStandbysSmallHeadHandsOverToAReplicaThatFits() {
     TwoSites sites = new TwoSites(new SimulationRun(1), false).start();

@@ -23,10 +23,6 @@ public final class MemoryFit {
 
   private MemoryFit() {}
 
-  public static boolean wouldEvict(NodeSnapshot replica, SelectionContext c) {
-    return wouldEvict(replica.data().stats(), c.master().data().stats().memory());
-  }
-
   /**
    * Whether a promotion would evict keys that the master keeps. The two are the same node if that
    * takes its role back, or is the head of a standby.

@@ -151,7 +151,7 @@ public final class ReplicaSelection {
       new Preference<>((r, c) -> r.info().isIncomplete(), (r, best, c) -> INCOMPLETE);
 
   private static final Preference<Boolean> FITS_MEMORY =
-      new Preference<>(MemoryFit::wouldEvict, (r, best, c) -> MemoryFit.describe(r));
+      new Preference<>(MemoryFit::lacksMemory, (r, best, c) -> MemoryFit.describe(r));
 
   private static final Preference<Boolean> IS_IN_ZONE =
       new Preference<>((r, c) -> !ZoneRules.isPreferred(r, c), (r, best, c) -> zones(r, c));
