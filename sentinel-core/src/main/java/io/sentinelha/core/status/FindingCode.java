@@ -64,7 +64,7 @@ public enum FindingCode {
       "Replace its files, and have the process load them."),
   MASTER_IS_REPLICA(
       Section.WRITES,
-      "The master has been made a replica of another server.",
+      "The master has been made a replica of another server, or is held back because it has restarted with less data.",
       "Wait for the supervisors to adopt that server, or send `REPLICAOF NO ONE` if this one has the right data."),
   PROXY_REFUSED(
       Section.WRITES,
