@@ -67,6 +67,7 @@ public record GroupStatus(
    * @param role master or replica
    * @param state ok, unlinked or down
    * @param running whether it replies, which a node that counts as down may still do
+   * @param outside whether it is an unrelated server, or has left the group
    * @param follows the master that it names; empty if it names none
    * @param offset in the history of that replication ID; empty if its data has no position
    * @param canStop yes, no or after-switchover
@@ -81,7 +82,7 @@ public record GroupStatus(
       Optional<Long> lagBytes,
       int priority,
       boolean secondMaster,
-      boolean unrelated,
+      boolean outside,
       String follows,
       Optional<Long> keys,
       String replicationId,

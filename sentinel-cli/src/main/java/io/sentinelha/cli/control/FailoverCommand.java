@@ -191,9 +191,9 @@ public final class FailoverCommand extends ClientCommand {
           address
               + " does not answer, so it cannot be the master; start it, and repeat the command");
     }
-    if (plan.kept().unrelated()) {
+    if (plan.kept().outside()) {
       throw new CommandFailedException(
-          address + " seems to be an unrelated server; to use its data, monitor it instead");
+          address + " does not belong to the group; to use its data, monitor it instead");
     }
     return plan;
   }

@@ -12,9 +12,10 @@ import java.util.stream.Collectors;
  * What {@code failover --keep} does to each node of a group.
  *
  * @param replaced the nodes that become replicas of the kept one
- * @param unrelated the servers of other applications, which the supervisors never erase
+ * @param outside the unrelated servers, and those that have left the group, which the supervisors
+ *     never erase
  */
-record KeepPlan(Node kept, List<Node> replaced, List<Node> unrelated) {
+record KeepPlan(Node kept, List<Node> replaced, List<Node> outside) {
 
   private static final int SHOWN_OF_ID = 8;
 
@@ -25,7 +26,7 @@ record KeepPlan(Node kept, List<Node> replaced, List<Node> unrelated) {
     Map<Boolean, List<Node>> others =
         group.nodes().stream()
             .filter(node -> !node.equals(kept))
-            .collect(Collectors.partitioningBy(Node::unrelated));
+            .collect(Collectors.partitioningBy(Node::outside));
     return new KeepPlan(
         kept, others.getOrDefault(false, List.of()), others.getOrDefault(true, List.of()));
   }
@@ -44,8 +45,7 @@ record KeepPlan(Node kept, List<Node> replaced, List<Node> unrelated) {
         lines.add(line("erased", node, "becomes its replica" + when));
       }
     }
-    unrelated.forEach(
-        node -> lines.add(line("left alone", node, "seems to be an unrelated server")));
+    outside.forEach(node -> lines.add(line("left alone", node, "does not belong to the group")));
     return List.copyOf(lines);
   }
 
@@ -59,7 +59,7 @@ record KeepPlan(Node kept, List<Node> replaced, List<Node> unrelated) {
     return Map.of(
         "kept", json(kept),
         "replaced", replaced.stream().map(KeepPlan::json).toList(),
-        "unrelated", unrelated.stream().map(KeepPlan::json).toList());
+        "outside", outside.stream().map(KeepPlan::json).toList());
   }
 
   private static Map<String, Object> json(Node node) {

@@ -75,7 +75,7 @@ record KeepingFailover(SupervisorClient target, String name, KeepPlan plan) {
 
   private List<String> pending() {
     return target.group(name).nodes().stream()
-        .filter(node -> node.isAnswering() && !node.unrelated() && !node.isLinked())
+        .filter(node -> node.isAnswering() && !node.outside() && !node.isLinked())
         .filter(node -> !node.address().equals(plan.kept().address()))
         .filter(node -> !node.follows().equals(plan.kept().address()))
         .map(Node::address)

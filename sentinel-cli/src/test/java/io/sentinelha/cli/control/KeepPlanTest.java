@@ -18,7 +18,7 @@ final class KeepPlanTest {
              "replicationId":"0123456789ab","offset":70},
             {"address":"c:1","role":"replica","state":"unlinked","priority":0,"keys":600},
             {"address":"d:1","role":"replica","state":"down","keys":5},
-            {"address":"e:1","role":"replica","state":"unlinked","unrelated":true}]}
+            {"address":"e:1","role":"replica","state":"unlinked","outside":true}]}
           """,
           GroupStatus.class,
           "test");
@@ -31,7 +31,7 @@ final class KeepPlanTest {
             "  erased      a:1 (1 key, offset 70 of 01234567) becomes its replica",
             "  erased      b:1 (1 key, offset 70 of 01234567) becomes its replica",
             "  erased      d:1 (DOWN, last seen with 5 keys, no position) becomes its replica when it returns",
-            "  left alone  e:1 (data unknown) seems to be an unrelated server");
+            "  left alone  e:1 (data unknown) does not belong to the group");
   }
 
   @Test

@@ -131,6 +131,11 @@ final class ReplicaCases {
     keepOneCopy(group, 0, "3");
   }
 
+  @Ends(value = LEFT_ALONE, slow = true)
+  static void eraseTheNodeThatIsLeftAlone(RemedyGroup group) throws Exception {
+    keepOneCopy(group, 1, "0");
+  }
+
   /** An empty replica has taken over, and the former master returns with the only copy. */
   private static void keepOneCopy(RemedyGroup group, int kept, String keys) throws Exception {
     group.settings.add("max-failover-delay 0");

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.EngineReply;
 import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.Guard;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.WriteSafety;
 import io.sentinelha.core.sim.SimulatedDataServer.StartupData;
@@ -40,6 +41,7 @@ final class KeepCopyTest {
     PrimarySettings settings =
         PrimarySettings.defaults(2).withDownAfterMillis(1_000).withWriteSafety(level);
     LosslessGroup group = new LosslessGroup(SimulationRun.of(1, 3, 2, settings));
+    group.world.servers().forEach(server -> server.setGuard(Guard.OFF));
     group.world.runUntil("all know the group", group.world::isDiscoveryComplete, 15_000);
     group.writes.writeUntilAcknowledged(group.server(1));
     group.world.run(11_000);
@@ -179,15 +181,59 @@ final class KeepCopyTest {
     assertAllCopy(group, group.server(kept));
   }
 
-  @Test
-  void replicasThatLoadedAppendOnlyFilesAreReportedAsUnordered() {
-    LosslessGroup group = start(Kind.GUARDED);
+  /** The third server is off for long, and then all machines lose power. */
+  private static int cutPowerWithStaleThird(LosslessGroup group) {
     group.world.servers().forEach(server -> server.isAppendOnly = true);
-    group.world.servers().forEach(SimulatedHost::kill);
-    group.world.supervisors().forEach(SimulatedHost::kill);
-    List.of(group.server(2), group.server(3)).forEach(SimulatedHost::restart);
-    group.world.supervisors().forEach(SimulatedHost::restart);
+    group.server(3).kill();
     group.world.run(11_000);
+    int write = group.world.newWrite();
+    group.server(1).write(write);
+    group.world.run(2_000);
+    group.world.servers().forEach(SimulatedHost::kill);
+    return write;
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 3})
+  void theReplicaOfADeadMasterThatIsLeftAloneIsKeptOrErased(int kept) {
+    LosslessGroup group = start(Kind.GUARDED);
+    int write = cutPowerWithStaleThird(group);
+    group.server(3).restart();
+    group.world.run(3_000);
+    group.forceFailover();
+    group.world.run(5_000);
+    group.server(2).restart();
+    group.world.run(11_000);
+    assertThat(group.status())
+        .contains("left-alone", "--keep 10.0.0.2:6379", "--keep 10.0.0.3:6379");
+
+    group.keep(group.server(kept));
+    group.world.run(5_000);
+    assertThat(group.server(5 - kept).isLinked()).isTrue();
+    group.server(1).restart();
+
+    assertAllCopy(group, group.server(kept));
+    assertThat(group.world.servers()).allMatch(s -> s.data().contains(write) == (kept == 2));
+  }
+
+  @Test
+  void aReplicaThatWasCurrentNeedsNoChoice() {
+    LosslessGroup group = start(Kind.GUARDED);
+    cutPowerWithStaleThird(group);
+    group.pauseFailovers();
+    List.of(group.server(2), group.server(3)).forEach(SimulatedHost::restart);
+    group.world.run(5_000);
+
+    assertThat(UnorderedCopies.of(group.world.supervisor(1).master(MASTER))).isEmpty();
+  }
+
+  @Test
+  void staleReplicasThatLoadedAppendOnlyFilesAreUnordered() {
+    LosslessGroup group = start(Kind.NONE);
+    group.server(2).kill();
+    cutPowerWithStaleThird(group);
+    List.of(group.server(2), group.server(3)).forEach(SimulatedHost::restart);
+    group.world.run(5_000);
 
     assertThat(UnorderedCopies.of(group.world.supervisor(1).master(MASTER)))
         .containsExactly(group.server(2).address, group.server(3).address);

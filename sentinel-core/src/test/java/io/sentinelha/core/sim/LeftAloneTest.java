@@ -30,11 +30,7 @@ final class LeftAloneTest extends StockScenario {
     assertThat(status()).contains("left-alone", "--keep 10.0.0.1:6379", "--keep 10.0.0.2:6379");
 
     SimulatedDataServer kept = keepsOldData ? former : successor;
-    if (keepsOldData) {
-      world.supervisor(1).ask(id -> new Event.KeepCopy(id, MASTER, kept.address), reply -> {});
-    } else {
-      former.replicaOf(Optional.of(kept.address));
-    }
+    world.supervisor(1).ask(id -> new Event.KeepCopy(id, MASTER, kept.address), reply -> {});
     world.run(15_000);
 
     assertThat(world.allAgreeOn(kept)).isTrue();

@@ -190,7 +190,9 @@ final class ReplicaFindings {
       return FindingCode.LEFT_ALONE.warning(
           text,
           Remedy.of(
-                  "keep it running, and write nothing to it. To make it the head, and erase the other copies")
+                  "keep it running, and write nothing to it. To erase it, and keep the head's data: ")
+              .then(facts.commands().keep(master))
+              .then(". To make it the head, and erase the other copies")
               .withLastResort(facts.commands().keep(at)));
     }
     Optional<String> loopback = loopbackAdvice(at, master);

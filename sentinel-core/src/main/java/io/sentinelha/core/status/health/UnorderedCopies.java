@@ -4,6 +4,7 @@ import io.sentinelha.core.engine.Eligibility;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.LeftAlone;
+import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.StockView;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
@@ -34,7 +35,7 @@ public final class UnorderedCopies {
     boolean isOrdered =
         copies.stream()
             .anyMatch(node ->
-                wasInSync(master.eligibilityOf(node))
+                wasCurrent(node, master.eligibilityOf(node))
                     || copies.stream().allMatch(other -> covers(node, other)));
     return isOrdered
         ? List.of()
@@ -44,8 +45,11 @@ public final class UnorderedCopies {
             .toList();
   }
 
-  private static boolean wasInSync(Eligibility replica) {
-    return replica.doubt().isEmpty() && replica.exclusion().isEmpty();
+  /** A replica without a position counts as lagging, unless the supervisors saw it in sync. */
+  private static boolean wasCurrent(NodeView node, Eligibility verdict) {
+    boolean hasReloaded = node.reportedRole() == Role.REPLICA && node.offset() <= 1;
+    return verdict.exclusion().isEmpty()
+        && (verdict.doubt().isEmpty() || (hasReloaded && !verdict.isLagging()));
   }
 
   /** A server that has loaded an append-only file makes up an ID, and starts at offset 0 or 1. */

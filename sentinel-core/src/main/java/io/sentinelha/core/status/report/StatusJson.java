@@ -178,6 +178,7 @@ public record StatusJson(
       String linked = isMaster || isWaiting || RoleChecks.follows(master, node) ? "ok" : "unlinked";
       // A server that has loaded an append-only file makes up an ID, and starts at 0 or 1.
       Optional<History> position = node.history().filter(own -> own.offset() > 1);
+      LeftAlone why = master.leftAlone().get(node.address());
       StopVerdict stop = StopVerdict.of(view, group, node);
       json.addObject()
           .put("address", node.address().toString())
@@ -189,7 +190,7 @@ public record StatusJson(
           .put("lagBytes", lags.get(node.address()))
           .put("priority", node.priority())
           .put("secondMaster", SecondMasters.includes(group, node))
-          .put("unrelated", master.leftAlone().get(node.address()) == LeftAlone.UNRELATED)
+          .put("outside", why == LeftAlone.UNRELATED || why == LeftAlone.SPLIT_OFF)
           .put("follows", follows(node))
           .put("keys", node.keys().isPresent() ? Long.valueOf(node.keys().getAsLong()) : null)
           .put("replicationId", position.map(History::id).orElse(null))
