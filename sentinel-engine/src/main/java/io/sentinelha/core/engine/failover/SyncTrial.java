@@ -45,19 +45,21 @@ record SyncTrial(EngineContext ctx, MonitoredMaster master) {
     Draining.Trial trial = stage.trial().orElseThrow();
     DataNode follower = trial.follower();
     WritePause pause = new WritePause(ctx, master);
-    boolean isLate = ctx.isDue(stage.since() + pause.millis() / 2);
+    long deadline = stage.since() + pause.millis() / 2;
     boolean hasTried = follower.info().replicatesFrom(trial.target().address);
     // A replica that is denied PSYNC falls back to SYNC, whose link is up too, but has no offset.
     boolean isAccepted =
         hasTried
             && follower.info().replicationUp()
             && follower.info().offset() >= stage.finalOffset();
+    // A silent replica proves nothing, nor does an INFO from before it had time to connect.
+    boolean hasFailed = hasTried && follower.infoRequestedAt() >= deadline;
     if (!pause.holdsSince(stage.since())) {
       abort(follower, EventName.ABORT_MASTER_TIMEOUT, "the pause of writes may have ended");
-    } else if (isAccepted || (isLate && !hasTried)) { // A silent replica proves nothing.
+    } else if (isAccepted || (!hasFailed && ctx.isDue(deadline + pause.millis() / 4))) {
       master.advance(stage.toSelecting(ctx.now));
       pause.send(false);
-    } else if (isLate) {
+    } else if (hasFailed) {
       abort(
           follower,
           EventName.ABORT_NO_GOOD_SLAVE,
