@@ -6,6 +6,10 @@ import io.sentinelha.core.engine.machine.EngineFixture;
 import io.sentinelha.core.status.Finding;
 import io.sentinelha.core.status.HealthReport;
 import io.sentinelha.core.status.HealthVerdict;
+import io.sentinelha.core.status.Observations;
+import io.sentinelha.core.whatif.Confirmations;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -46,6 +50,25 @@ final class WriteFindingsTest {
       })
   void aMasterThatCanStillWriteRaisesNoAlarm(String fields) {
     assertThat(verdict(fields).isWritable()).isTrue();
+  }
+
+  @Test
+  void thePartitionGuardIsReportedWithTheCommandThatLiftsIt() {
+    GroupOfThree group =
+        new GroupOfThree("").with(GroupOfThree.MASTER, "min_slaves_good_slaves:0").polled();
+    Observations observed =
+        Observations.NONE.with(
+            new Confirmations.Evidence(Map.of(), Map.of(GroupOfThree.MASTER, 500_000)));
+    EngineFixture engine = group.engine;
+
+    HealthVerdict verdict =
+        HealthReport.of(engine.view(), List.of(engine.master()), engine.now(), observed)
+            .masters()
+            .getFirst();
+
+    assertThat(verdict.cause().orElseThrow().text()).contains("may have promoted another master");
+    assertThat(verdict.cause().orElseThrow().remedy())
+        .endsWith("CONFIG SET min-replicas-to-write 0");
   }
 
   @Test
