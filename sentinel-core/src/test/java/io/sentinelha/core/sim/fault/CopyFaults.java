@@ -23,6 +23,8 @@ public final class CopyFaults {
   /** Long enough for a supervisor to enter tilt. */
   private static final long STALL_MILLIS = 2_500;
 
+  private static final long SALT = 0x6661756c7473L;
+
   private final SimulationRun world;
   private final CopyPlan plan;
   private final SplittableRandom random;
@@ -38,7 +40,8 @@ public final class CopyFaults {
   public CopyFaults(SimulationRun world, CopyPlan plan) {
     this.world = world;
     this.plan = plan;
-    this.random = world.newRandom();
+    // Apart from the run's random numbers, so that every engine meets the same faults.
+    this.random = new SplittableRandom(world.seed ^ SALT);
   }
 
   /** Runs until every fault has ended, except that some hosts are missing. */
