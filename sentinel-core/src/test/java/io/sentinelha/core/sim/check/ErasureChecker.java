@@ -23,8 +23,8 @@ import java.util.function.Consumer;
 /**
  * Checks that no step erases acknowledged writes that a server still had. A step is a full sync
  * that takes a write from the last live server that has it, or an eviction by a promoted replica
- * whose limit is lower than the first master's. The checker reads the servers' data, the processes
- * and the network, and none of the engine's state.
+ * whose limit is below both the data that it took over and the first master's limit. The checker
+ * reads the servers' data, the processes and the network, and none of the engine's state.
  *
  * <p>A step may erase writes on an operator's word, and it may erase a replaced master's last
  * writes. A write is not one of the last if:
@@ -93,6 +93,7 @@ public final class ErasureChecker implements SimulationObserver {
     /** The process that last completed a full sync, and so has a position. */
     int syncedIncarnation;
 
+    long keysAtTakeover;
     long acceptedAt = Long.MIN_VALUE;
     long replacedAt = Long.MIN_VALUE;
     long repointedAt = Long.MIN_VALUE;
@@ -274,6 +275,7 @@ public final class ErasureChecker implements SimulationObserver {
     if (succession.master() != node) {
       succession.takeOver(node, history.passedOver);
       succession.giveUp(history.missingFromFile);
+      history.keysAtTakeover = node.data().keys();
       watchedSince.remove(node.group);
     }
     history.passedOver = new BitSet();
@@ -356,8 +358,9 @@ public final class ErasureChecker implements SimulationObserver {
 
   @Override
   public void evicts(SimulatedDataServer node) {
-    if (node.memory.maxKeys() < requireNonNull(firstMemoryLimits.get(node.group))
-        && !node.isPromotedByHand()) {
+    long limit = node.memory.maxKeys();
+    if (historyOf(node).keysAtTakeover > limit
+        && limit < requireNonNull(firstMemoryLimits.get(node.group))) {
       violated(
           "%s evicts after its promotion: it has %d keys, and memory for %d"
               .formatted(node, node.data().keys(), node.memory.maxKeys()));
