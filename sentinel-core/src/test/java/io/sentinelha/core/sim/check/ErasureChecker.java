@@ -275,7 +275,8 @@ public final class ErasureChecker implements SimulationObserver {
     if (succession.master() != node) {
       succession.takeOver(node, history.passedOver);
       succession.giveUp(history.missingFromFile);
-      history.keysAtTakeover = node.data().keys();
+      // A server that an operator has promoted evicts before any supervisor can act.
+      history.keysAtTakeover = node.isPromotedByHand() ? 0 : node.data().keys();
       watchedSince.remove(node.group);
     }
     history.passedOver = new BitSet();
