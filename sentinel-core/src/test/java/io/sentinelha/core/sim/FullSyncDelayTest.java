@@ -48,6 +48,7 @@ final class FullSyncDelayTest extends StockScenario {
     assertThat(world.servers().stream().skip(1))
         .anyMatch(world::allAgreeOn)
         .allMatch(server -> server.data().contains(write));
+    assertThat(master.isLinked()).as("the former master replicates").isTrue();
   }
 
   @Test
