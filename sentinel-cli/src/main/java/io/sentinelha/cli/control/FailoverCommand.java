@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "failover",
     description = {
-      "Promotes a replica now, even if that loses writes.",
+      "Promotes a replica now, which in an outage can lose writes.",
       "",
       "Use this when the master is down and automatic failover does not happen. Writes"
           + " that no replica received are lost; for a healthy master use 'sentinel"
@@ -89,7 +89,8 @@ public final class FailoverCommand extends ClientCommand {
   private void promoteBest(String name, ManualMasterChange change) {
     status(name).ifPresent(this::requireOrderedCopies);
     change.printPlan(
-        "The best replica takes over, even if it lacks writes", "what-if, without this command");
+        "The best replica takes over. In an outage, it may lack writes",
+        "what-if, without this command");
     if (isDryRun) {
       endDryRun(name, Map.of());
       return;

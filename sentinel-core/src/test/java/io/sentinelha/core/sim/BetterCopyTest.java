@@ -126,6 +126,17 @@ final class BetterCopyTest extends StockScenario {
   }
 
   @Test
+  void aReplicaThatIsDownIsSparedAsSoonAsTheMasterRestartsWithLess() {
+    SimulatedDataServer master = start(1, SETTINGS);
+    world.data(2).kill();
+    master.kill();
+    master.restart(StartupData.EMPTY);
+    world.run(3_000);
+
+    assertThat(world.supervisor(1).master(MASTER).leftAlone()).containsKey(world.data(2).address);
+  }
+
+  @Test
   void aMasterThatWasPartitionedWithASupervisorRejoins() {
     SimulatedDataServer master = start(2, SETTINGS);
     List<SimulatedHost> minority = List.of(master, world.supervisor(1));

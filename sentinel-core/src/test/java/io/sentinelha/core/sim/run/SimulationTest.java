@@ -44,12 +44,12 @@ final class SimulationTest {
   /** The hashes are the same on every JDK. They change when the protocol or the models change. */
   @ParameterizedTest
   @CsvSource({
-    "1, 854024b3c89718f4",
-    "2, 64fc523a8e19ed2e",
-    "3, 6d2bd755bc7808ae",
-    "4, b71957587189b96f",
-    "5, 8f003dff2ba2da92",
-    "6, 99a4fad2c38ce332"
+    "1, f861a7bb1ca0d31b",
+    "2, 0b4559f76456f904",
+    "3, 07f36740b752e884",
+    "4, cdf4672656eead2b",
+    "5, 2a2757e405ed0e88",
+    "6, 9532cecba0a51466"
   })
   void aSeedHasOneHistoryOnEveryMachine(long seed, String hash) {
     assertThat(String.format("%016x", SeedRun.of(seed).hash())).isEqualTo(hash);

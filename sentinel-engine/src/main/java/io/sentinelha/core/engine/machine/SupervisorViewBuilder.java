@@ -1,6 +1,5 @@
 package io.sentinelha.core.engine.machine;
 
-import io.sentinelha.core.engine.CopyState;
 import io.sentinelha.core.engine.Eligibility;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.IgnoredHello;
@@ -160,7 +159,7 @@ record SupervisorViewBuilder(EngineContext ctx, MasterRegistry registry) {
     Map<Endpoint, LeftAlone> reasons = new LinkedHashMap<>();
     for (DataNode node : master.replicas()) {
       // A start hook must know that a server is spared before that server runs.
-      boolean isSpared = node.isDown() && new GroupCopies(master).stateOf(node) == CopyState.SPARED;
+      boolean isSpared = node.isDown() && new GroupCopies(master).mayHaveMoreThanMaster(node);
       node.leftAlone()
           .or(() -> Optional.of(LeftAlone.ONLY_COPY).filter(any -> isSpared))
           .ifPresent(why -> reasons.put(ctx.announced(node.address), why));

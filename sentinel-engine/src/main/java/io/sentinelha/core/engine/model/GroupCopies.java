@@ -51,6 +51,12 @@ public record GroupCopies(MonitoredMaster master) {
     return isKnown;
   }
 
+  /** Whether a node is spared, or has what the master has lost in a restart. */
+  public boolean mayHaveMoreThanMaster(DataNode node) {
+    return stateOf(node) == CopyState.SPARED
+        || (stateOf(node) == CopyState.CURRENT && stateOf(master.current()) == CopyState.COVERED);
+  }
+
   /** What the peers have recorded for a node under the present configuration. */
   public Stream<CopyState> reportedFor(DataNode node) {
     return master.peerStates().stream().map(peer -> reportedBy(peer, node));
