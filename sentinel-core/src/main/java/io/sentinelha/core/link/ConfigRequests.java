@@ -7,6 +7,7 @@ import io.sentinelha.core.engine.ServerSetting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,6 +32,23 @@ record ConfigRequests(Effect.Open open, CommandSender to, Consumer<Event> sink) 
           sink.accept(
               new Event.ConfigRead(
                   open.link(), open.attempt(), request.pattern(), List.copyOf(settings)));
+        });
+  }
+
+  /** A server before version 6 has no users, and knows neither the setting nor the command. */
+  void readUserSource() {
+    AtomicBoolean lacksAclFile = new AtomicBoolean();
+    to.query(
+        List.of("CONFIG", "GET", "aclfile"),
+        answer -> lacksAclFile.set(answer.value().equals(Optional.of(List.of("aclfile", "")))));
+    to.query(
+        List.of("ACL", "USERS"),
+        answer -> {
+          boolean hasOnlyDefault =
+              answer.error().isEmpty() && answer.value().orElse(List.of()).size() <= 1;
+          sink.accept(
+              new Event.UserSourceRead(
+                  open.link(), open.attempt(), lacksAclFile.get() && !hasOnlyDefault));
         });
   }
 

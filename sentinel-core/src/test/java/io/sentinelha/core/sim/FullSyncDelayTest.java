@@ -27,6 +27,8 @@ final class FullSyncDelayTest extends StockScenario {
     SimulatedDataServer master = start(2, settings);
     world.servers().forEach(server -> server.config.startFromFile(file));
     world.servers().forEach(prepare);
+    world.supervisors().forEach(SimulatedHost::kill);
+    world.supervisors().forEach(SimulatedHost::restart);
     world.run(11_000);
     return master;
   }
@@ -112,6 +114,22 @@ final class FullSyncDelayTest extends StockScenario {
 
     assertThat(master.config.savedGuard().isOn()).isTrue();
     assertThat(master.config.saved()).isEqualTo(SAFE);
+  }
+
+  @Test
+  void aSettingThatAnOperatorChangesForAMomentIsNotSaved() {
+    SimulatedDataServer master = start(SETTINGS, REDIS_6, s -> s.isAppendOnly = true);
+
+    master.isAppendOnly = false;
+    world.run(30_000);
+
+    assertThat(master.config.rewrites).isZero();
+  }
+
+  @Test
+  void aFileIsNotRewrittenIfThatCouldDefineAUserTwice() {
+    assertThat(start(SETTINGS, REDIS_6, s -> s.config.hasUserLines = true).config.rewrites)
+        .isZero();
   }
 
   @Test

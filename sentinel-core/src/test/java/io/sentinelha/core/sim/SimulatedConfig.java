@@ -28,6 +28,7 @@ final class SimulatedConfig {
 
   boolean isDenied;
   boolean isReadOnly;
+  boolean hasUserLines;
 
   /** The requests of {@link #read}, {@link #set} and {@link #save} that it has received. */
   int requests;

@@ -80,7 +80,8 @@ public sealed interface Event
         Event.ConfigRead,
         Event.ConfigChanged,
         Event.ConfigSaved,
-        Event.ReplicasDisconnected {
+        Event.ReplicasDisconnected,
+        Event.UserSourceRead {
 
   /** The state is loaded and the listener is open. */
   record Started() implements Event {}
@@ -208,6 +209,14 @@ public sealed interface Event
 
   /** The answer to {@link LinkRequest.SetConfig}. A later reading shows whether it took effect. */
   record ConfigChanged(LinkId link, long attempt) implements Event, OfConnection {}
+
+  /**
+   * The answer to {@link LinkRequest.ReadUserSource}.
+   *
+   * @param mayHaveUserLines the node has no ACL file, and may have users besides the default one
+   */
+  record UserSourceRead(LinkId link, long attempt, boolean mayHaveUserLines)
+      implements Event, OfConnection {}
 
   /** The answer to {@link LinkRequest.SaveConfig}. */
   record ConfigSaved(LinkId link, long attempt, boolean isSaved) implements Event, OfConnection {}

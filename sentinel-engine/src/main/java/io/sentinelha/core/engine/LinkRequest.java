@@ -42,7 +42,8 @@ public sealed interface LinkRequest
         LinkRequest.ReadConfig,
         LinkRequest.SetConfig,
         LinkRequest.SaveConfig,
-        LinkRequest.DisconnectReplicas {
+        LinkRequest.DisconnectReplicas,
+        LinkRequest.ReadUserSource {
 
   /** Whether the node then writes its running settings to its configuration file. */
   default boolean rewritesConfig() {
@@ -157,6 +158,9 @@ public sealed interface LinkRequest
 
   /** CONFIG GET. The node may refuse it, which is not reported as a fault. */
   record ReadConfig(String pattern) implements LinkRequest {}
+
+  /** Find out where the node's users are defined. Answered by {@code UserSourceRead}. */
+  record ReadUserSource() implements LinkRequest {}
 
   /**
    * CONFIG SET for each setting, in order. Answered by {@code ConfigChanged}.

@@ -8,10 +8,8 @@ import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.ServerSetting;
 import io.sentinelha.core.engine.SyncDelaySettings;
 import io.sentinelha.core.engine.Timings;
-import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.engine.WriteSafety;
 import io.sentinelha.core.engine.context.EngineContext;
-import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.SyncDelayPoll;
@@ -44,7 +42,7 @@ public record FullSyncDelay(EngineContext ctx, MonitoredMaster master) {
         && node.link.canSend(1)) {
       node.send(new LinkRequest.DisconnectReplicas());
     }
-    pollSettings(node, info);
+    checkSettings(node, info);
   }
 
   /** If no failover follows, the sync is what ends the outage, so this is one of the waits. */
@@ -57,49 +55,48 @@ public record FullSyncDelay(EngineContext ctx, MonitoredMaster master) {
         && master.topology.hasLostData();
   }
 
-  /** Reads the settings of a master that would restart from a snapshot, or empty. */
-  private void pollSettings(DataNode node, NodeInfo info) {
-    SyncDelayPoll poll = node.syncDelay;
-    boolean isDue =
-        poll.readAt == EngineTime.NEVER
-            || ctx.now - poll.readAt >= ctx.tuning.of(TunablePeriod.INFO_PERIOD) / 2;
-    if (isDue
-        && info.hasConfigFile()
-        && !info.keyStats().isAppendOnly()
-        && !poll.isRefused
-        && applies(node)
-        && node.link.canSend(1)) {
-      poll.readAt = ctx.now;
+  /**
+   * Reads the settings of a master that would restart from a snapshot, or empty. It does so once,
+   * because a rewrite would also save any setting that an operator has changed for a moment.
+   */
+  private void checkSettings(DataNode node, NodeInfo info) {
+    if (node.syncDelay.isChecked || !applies(node) || !node.link.canSend(1)) {
+      return;
+    }
+    node.syncDelay.isChecked = true;
+    if (info.hasConfigFile() && !info.keyStats().isAppendOnly()) {
       node.send(new LinkRequest.ReadConfig(SyncDelaySettings.PATTERN));
     }
   }
 
-  /** Saves the delay, unless that has been tried since the file or the settings last changed. */
+  /** The node has reported its settings; none if it has refused. */
   public void read(DataNode node, List<ServerSetting> found) {
     SyncDelayPoll poll = node.syncDelay;
-    poll.isRefused = found.isEmpty();
-    List<ServerSetting> changes = SyncDelaySettings.neededChanges(found, master.replicas().size());
-    if (!applies(node) || changes.equals(poll.tried)) {
-      return;
+    poll.changes = SyncDelaySettings.neededChanges(found, master.replicas().size());
+    List<String> names = poll.changes.stream().map(ServerSetting::name).toList();
+    poll.running = found.stream().filter(s -> names.contains(s.name())).toList();
+    if (applies(node) && !poll.changes.isEmpty()) {
+      node.send(new LinkRequest.ReadUserSource());
     }
-    poll.tried = changes;
-    if (!changes.isEmpty()) {
-      List<String> names = changes.stream().map(ServerSetting::name).toList();
-      List<ServerSetting> running = found.stream().filter(s -> names.contains(s.name())).toList();
-      node.send(new LinkRequest.SaveConfig(changes, running));
+  }
+
+  /**
+   * Saves the delay, unless the rewrite would copy users into the file. If an included file defines
+   * them too, the server could not start again.
+   */
+  public void userSourceRead(DataNode node, boolean mayHaveUserLines) {
+    if (applies(node) && !mayHaveUserLines) {
+      node.send(new LinkRequest.SaveConfig(node.syncDelay.changes, node.syncDelay.running));
     }
   }
 
   /** The file has the delay now. */
   public void saved(DataNode node) {
-    SyncDelayPoll poll = node.syncDelay;
+    List<ServerSetting> changes = node.syncDelay.changes;
     StringBuilder details = new StringBuilder();
-    poll.tried.forEach(s -> details.append(' ').append(s.name()).append(' ').append(s.value()));
-    if (!poll.tried.isEmpty()) {
-      master.events.publish(EventName.SYNC_DELAY_SAVED, node, details.toString());
-    }
-    if (poll.tried.contains(DISKLESS_ON)) {
-      poll.tried = poll.tried.stream().filter(s -> !s.equals(DISKLESS_ON)).toList();
+    changes.forEach(s -> details.append(' ').append(s.name()).append(' ').append(s.value()));
+    master.events.publish(EventName.SYNC_DELAY_SAVED, node, details.toString());
+    if (changes.contains(DISKLESS_ON)) {
       node.send(new LinkRequest.SetConfig(List.of(DISKLESS_ON), false));
     }
   }
