@@ -137,6 +137,50 @@ final class BetterCopyTest extends StockScenario {
   }
 
   @Test
+  void aMasterThatRestartsEmptyRejoinsAlthoughItsReplicasHaveRestartedToo() {
+    SimulatedDataServer master = start(2, SETTINGS);
+    world.servers().forEach(server -> server.syncDelayMillis = 5_000);
+    world.run(2_000);
+    world.servers().forEach(SimulatedHost::kill);
+    master.restart(StartupData.EMPTY);
+    world.run(500);
+    world.data(2).restart(StartupData.OLD);
+    world.data(3).restart(StartupData.OLD);
+
+    awaitAnotherMaster(WAIT_MILLIS);
+
+    world.runUntil("the former master replicates", master::isLinked, 30_000);
+  }
+
+  @Test
+  void aSparedMasterThatReturnsEmptyRejoinsAlthoughAClientWritesToItFirst() {
+    SimulatedDataServer successor = cacheThatRestartedEmpty(SETTINGS);
+    SimulatedDataServer former = world.data(1);
+    awaitMaster(successor, WAIT_MILLIS);
+
+    former.restart(StartupData.EMPTY);
+    former.write(world.newWrite());
+
+    world.runUntil("the former master replicates", former::isLinked, 20_000);
+  }
+
+  @Test
+  void afterAPowerCutAMastersOlderSnapshotErasesNoReplica() {
+    SimulatedDataServer master = start(2, SETTINGS);
+    world.servers().forEach(server -> server.syncDelayMillis = 5_000);
+    Dataset snapshot = master.data().copy();
+    cutPowerLongAfter();
+    master.replaceFile(snapshot);
+
+    master.restart(StartupData.OLD);
+    List.of(world.data(2), world.data(3)).forEach(SimulatedHost::restart);
+    world.supervisors().forEach(SimulatedHost::restart);
+    world.run(60_000);
+
+    assertThat(world.servers()).allMatch(server -> server.data().contains(lateWrite));
+  }
+
+  @Test
   void aMasterThatWasPartitionedWithASupervisorRejoins() {
     SimulatedDataServer master = start(2, SETTINGS);
     List<SimulatedHost> minority = List.of(master, world.supervisor(1));

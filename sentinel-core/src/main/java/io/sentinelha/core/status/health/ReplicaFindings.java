@@ -199,7 +199,7 @@ final class ReplicaFindings {
     Finding.Severity severity = Finding.Severity.WARNING;
     if (SecondMasters.includes(facts.confirmations(), replica)) {
       severity = Finding.Severity.CRITICAL;
-      text += "; it takes writes besides the master";
+      text += "; it runs as a second master";
     }
     if (loopback.isPresent()) {
       return FindingCode.LEFT_ALONE.of(severity, text, loopback.get());

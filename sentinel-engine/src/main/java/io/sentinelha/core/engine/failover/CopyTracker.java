@@ -44,9 +44,19 @@ public record CopyTracker(EngineContext ctx, MonitoredMaster master) {
     if (node.info().isLoading()) {
       return;
     }
+    String earlier = node.copy.processSeen(node.info().runId());
+    boolean hasRestarted = !earlier.isEmpty() && !earlier.equals(node.info().runId());
+    boolean isNew =
+        hasRestarted
+            || (earlier.isEmpty() && node != master.node() && node.info().wasNeverSynced());
     boolean isEmptied = node.info().isReplica() && node.data().wasEmptied();
-    if ((hasRestartedWithLess(node, before.data()) || isEmptied) && isCurrent(node)) {
+    if (((isNew && hasLess(node.data(), before.data())) || isEmptied) && isCurrent(node)) {
       copies().set(node, CopyState.COVERED);
+    }
+    boolean isYoung =
+        (hasRestarted && !node.info().isSettled()) || node.data().stats().hasJustStarted();
+    if (node != master.current() && isYoung) {
+      startReported(node);
     }
     if (node != master.current()) {
       replicaReported(node);
@@ -72,16 +82,30 @@ public record CopyTracker(EngineContext ctx, MonitoredMaster master) {
     }
   }
 
-  private boolean hasRestartedWithLess(DataNode node, NodeData had) {
-    String earlier = node.copy.processSeen(node.info().runId());
-    boolean isNew =
-        earlier.isEmpty()
-            ? node != master.node() && node.info().wasNeverSynced()
-            : !earlier.equals(node.info().runId());
-    if (!isNew || !isNeeded()) {
+  /**
+   * A node that starts as a master can take writes from clients that have missed the failover. They
+   * are last writes, so only what it has loaded decides whether it is spared.
+   */
+  private void startReported(DataNode node) {
+    NodeData data = node.data();
+    boolean hasLoadedNothingMore =
+        data.stats().load() == KeyStats.Load.NOTHING
+            || (data.stats().hasJustStarted()
+                && data.inheritedOffset() > 0
+                && master.current().data().progressIn(data).orElse(-1) >= data.inheritedOffset());
+    CopyState state = copies().stateOf(node);
+    if (hasLoadedNothingMore
+        && !node.info().isReplica()
+        && (state == CopyState.SPARED || (state == CopyState.UNKNOWN && isNeeded()))) {
+      copies().set(node, CopyState.COVERED);
+    }
+  }
+
+  /** Whether a restarted node may lack data that it had before. */
+  private boolean hasLess(NodeData data, NodeData had) {
+    if (!isNeeded()) {
       return false;
     }
-    NodeData data = node.data();
     OptionalLong progress = data.progressIn(had);
     if (progress.isPresent()) {
       return progress.getAsLong() < had.offset();

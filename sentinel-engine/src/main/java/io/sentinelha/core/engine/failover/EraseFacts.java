@@ -59,15 +59,10 @@ record EraseFacts(EngineContext ctx, MonitoredMaster master) {
     if (data.isEmpty()) {
       return Position.NO_KEYS;
     }
-    // After a start from a snapshot, hellos raise the offset before any client has written.
-    boolean isUnchanged =
-        data.stats().hasJustStarted() && node.writes().changes() == 0 && !node.info().isReplica();
-    long offset =
-        isUnchanged && data.inheritedOffset() > 0 ? data.inheritedOffset() : data.offset();
     // The master of a history has all of it, although its last INFO may show a lower offset.
     boolean isContained =
         (data.hasIdOf(target.data()) && !target.info().isReplica())
-            || target.data().progressIn(data).orElse(-1) >= offset;
+            || target.data().progressIn(data).orElse(-1) >= data.offset();
     return isContained ? Position.CONTAINED : Position.NOT_CONTAINED;
   }
 }

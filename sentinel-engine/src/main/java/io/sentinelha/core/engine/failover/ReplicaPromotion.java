@@ -41,6 +41,7 @@ public record ReplicaPromotion(EngineContext ctx, MonitoredMaster master) {
 
   public void announceChoice(DataNode chosen) {
     new PreferredSwitchover(ctx, master).chosen(chosen);
+    chosen.task.provesLoss = master.topology.provesLoss(chosen);
     chosen.beingPromoted(true);
     master.observer.selected(chosen);
     master.events.publish(EventName.SELECTED_SLAVE, chosen);

@@ -85,6 +85,10 @@ public record Takeover(EngineContext ctx, MonitoredMaster master) {
       }
     } else {
       copies().setOthers(chosen, CopyState.SPARED);
+      // A master that has just restarted with less than the chosen node has only its last writes.
+      if (chosen.task.provesLoss) {
+        copies().set(master.node(), CopyState.COVERED);
+      }
     }
     copies().set(chosen, CopyState.CURRENT);
   }

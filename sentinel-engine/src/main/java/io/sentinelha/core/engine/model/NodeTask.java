@@ -25,6 +25,9 @@ public final class NodeTask {
   public long reconfigurationSentAt = EngineTime.NEVER;
   public boolean beingPromoted;
 
+  /** When it was chosen, it had data that the master had restarted without. */
+  public boolean provesLoss;
+
   /** The node rejected a promotion since its start and the last switch. */
   public boolean refusedPromotion;
 
@@ -40,6 +43,7 @@ public final class NodeTask {
   void masterMoved() {
     reconfiguration = Reconfiguration.NONE;
     beingPromoted = false;
+    provesLoss = false;
     refusedPromotion = false;
     requestedAt = EngineTime.NEVER;
   }

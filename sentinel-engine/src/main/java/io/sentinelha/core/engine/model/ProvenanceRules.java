@@ -101,7 +101,13 @@ record ProvenanceRules(DataNode master, Map<Endpoint, DataNode> replicas) {
 
   /** Whether the replica has data that the master has restarted without. */
   boolean provesLoss(DataNode replica) {
-    return master.restartTracker.provesLoss(replica.address, replica.data(), master.data())
+    RestartTracker restart = master.restartTracker;
+    // A promotion forks the history too, and leaves the former master ahead. That one does not
+    // start as a replica.
+    boolean hasRestarted =
+        replica.info().isReplica() && replica.followsMaster() && replica.info().wasNeverSynced();
+    return (restart.provesLoss(replica.address, replica.data(), master.data())
+            || (hasRestarted && restart.hasLaterSnapshot(replica.address, replica.data())))
         && !mayHaveCopiedMaster(replica);
   }
 

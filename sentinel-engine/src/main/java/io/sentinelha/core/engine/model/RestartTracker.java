@@ -109,6 +109,19 @@ public final class RestartTracker {
         && (hasMore(data, start.get()) || hasMore(data, master));
   }
 
+  /**
+   * Whether a replica's snapshot is later than the one that the master has loaded. That needs no
+   * earlier INFO, which supervisors lack after a power cut.
+   */
+  boolean hasLaterSnapshot(Endpoint replica, NodeData data) {
+    return witnesses.contains(replica)
+        && data.hasKeys()
+        && start
+            .filter(own -> own.stats().load() == KeyStats.Load.DATA && own.inheritedOffset() > 0)
+            .filter(own -> data.continuesIn(own) && data.offset() > own.inheritedOffset())
+            .isPresent();
+  }
+
   private boolean hasMore(NodeData replica, NodeData master) {
     if (master.hasForked()) {
       // It loaded a snapshot. Offsets run on across replication IDs, so it may be of an earlier
