@@ -140,10 +140,13 @@ final class BetterCopyTest extends StockScenario {
   void aMasterThatRestartsEmptyRejoinsAlthoughItsReplicasHaveRestartedToo() {
     SimulatedDataServer master = start(2, SETTINGS);
     world.servers().forEach(server -> server.syncDelayMillis = 5_000);
-    world.run(2_000);
+    Dataset snapshot = master.data().copy();
+    world.run(30_000);
     world.servers().forEach(SimulatedHost::kill);
+    world.servers().forEach(server -> server.replaceFile(snapshot));
     master.restart(StartupData.EMPTY);
-    world.run(500);
+    master.write(world.newWrite());
+    world.run(4_000);
     world.data(2).restart(StartupData.OLD);
     world.data(3).restart(StartupData.OLD);
 
