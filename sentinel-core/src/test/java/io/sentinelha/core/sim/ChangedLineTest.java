@@ -243,8 +243,8 @@ final class ChangedLineTest extends StockScenario {
         .contains(
             "left-alone",
             "it has " + named.data().keys() + " keys",
-            "REPLICAOF " + saved.address.hostAndPort(),
-            "REPLICAOF " + named.address.hostAndPort());
+            "--keep " + saved.address,
+            "--keep " + named.address);
 
     SimulatedDataServer kept = keepsNamed ? named : saved;
     (keepsNamed ? saved : named).replicaOf(Optional.of(kept.address));

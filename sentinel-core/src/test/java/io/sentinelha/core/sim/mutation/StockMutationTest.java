@@ -197,9 +197,9 @@ final class StockMutationTest {
             "io.sentinelha.core.engine.model.LastInfoTest#aServerThatHasSyncedUnseenKeepsItsAncestry"),
         mutation(
             "an old file is the only copy",
-            "engine.model.ProvenanceRules",
-            "master.isStockLossless()",
-            "false",
+            "engine.failover.CopyTracker",
+            "replica.hasKeysUnlike(node) && !node.info().isReplica()",
+            "replica.hasKeysUnlike(node)",
             "StockFilesTest#aReplicaWithDeletedKeysGetsItsRoleBack"),
         mutation(
             "a replica does not show its master's new ID",

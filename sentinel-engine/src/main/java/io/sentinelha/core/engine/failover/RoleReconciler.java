@@ -98,7 +98,8 @@ public record RoleReconciler(EngineContext ctx, MonitoredMaster master) {
   private void demote(DataNode node) {
     boolean isBack = node.role.returnedInRole && node.mayBeFormerMaster();
     long downAt = node.health.lastDownAt;
-    boolean isSpared = node.leftAlone().equals(Optional.of(LeftAlone.ONLY_COPY));
+    boolean isSpared =
+        node.leftAlone().equals(Optional.of(LeftAlone.ONLY_COPY)) && node.feed.isEmpty();
     if (((isBack && downAt != EngineTime.NEVER) || isSpared)
         && !master.isDown()
         && isConfirmedSince(downAt)) {

@@ -40,10 +40,10 @@ public record Takeover(EngineContext ctx, MonitoredMaster master) {
     copies().set(kept, CopyState.CURRENT);
   }
 
-  /** A leader of a lossless group chooses a server without a proof, and without these nodes. */
+  /** A leader chooses a server without a proof, and could not compare it with these nodes. */
   public void spareAbsentNodes() {
     master.nodes().stream()
-        .filter(node -> !node.isReachable())
+        .filter(node -> !node.isReachable() || node.info().isLoading())
         .forEach(node -> copies().set(node, CopyState.SPARED));
   }
 

@@ -419,9 +419,4 @@ public final class DataNode {
   public String toString() {
     return address.toString();
   }
-
-  /** Whether it is a Redis or Valkey server of a lossless group. */
-  boolean isStockLossless() {
-    return group.settings.isLossless() && info().report().isEmpty();
-  }
 }

@@ -97,6 +97,11 @@ public record CopyRanking(EngineContext ctx, MonitoredMaster master) {
     return new PromotedData(keys(chosen), mode.mostKeys, mode.hasSeenStream && hasAll);
   }
 
+  /** Whether something shows that this node has all that the standby has received. */
+  boolean hasAllReceived(DataNode node) {
+    return proof(node, master.node()) != Proof.NONE;
+  }
+
   /** What a promotion would erase now. */
   public PromotionRisk risk() {
     if (!master.mode.followsSource()) {
@@ -104,7 +109,7 @@ public record CopyRanking(EngineContext ctx, MonitoredMaster master) {
     }
     DataNode head = master.node();
     DataNode chosen = replicaWithMoreData().orElse(head);
-    boolean hasAll = proof(chosen, head) != Proof.NONE;
+    boolean hasAll = hasAllReceived(chosen);
     List<String> conflicts = new ArrayList<>();
     List<String> warnings = new ArrayList<>();
     if (chosen != head) {
@@ -128,7 +133,7 @@ public record CopyRanking(EngineContext ctx, MonitoredMaster master) {
         if (!hasAll) {
           warnings.add(
               ctx.announced(other.address)
-                  + " is down or loading, and its data will be erased even if it is later");
+                  + " is down or loading. If it returns as a replica of the new master, its data is erased even if it is later");
         }
       } else if (order.isLess() || (isUnranked && keys(other) != keys(chosen))) {
         conflicts.add(describe(other));

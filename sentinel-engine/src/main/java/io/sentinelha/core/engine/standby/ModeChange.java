@@ -10,6 +10,7 @@ import io.sentinelha.core.engine.failover.FailoverAbort;
 import io.sentinelha.core.engine.failover.MasterReelection;
 import io.sentinelha.core.engine.failover.ModeSteps;
 import io.sentinelha.core.engine.failover.ReplicaPromotion;
+import io.sentinelha.core.engine.failover.Takeover;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover.Selecting;
 import io.sentinelha.core.engine.model.FailoverReason.ModeRequest;
@@ -105,13 +106,28 @@ public record ModeChange(EngineContext ctx, MonitoredMaster master) implements M
             ? Optional.empty()
             : new CopyRanking(ctx, master).replicaWithMoreData();
     if (ahead.isEmpty()) {
+      recordPromotion(master.node());
       master.advance(stage.toSendingPromotion(master.node(), ctx.now));
     } else if (master.node().infoRequestedAt() < ahead.get().info().receivedAt()) {
       // Since its INFO, the head may have received more, or an earlier leader may have promoted it.
       master.node().pollInfo(0);
     } else {
+      recordPromotion(ahead.get());
       new ReplicaPromotion(ctx, master).begin(stage, ahead.get());
     }
     return true;
+  }
+
+  /** The operator has seen and accepted which of the copies that could be compared are erased. */
+  private void recordPromotion(DataNode chosen) {
+    if (master.mode.followsSource()) {
+      return;
+    }
+    Takeover takeover = new Takeover(ctx, master);
+    boolean hasAll = new CopyRanking(ctx, master).hasAllReceived(chosen);
+    takeover.onOperatorsWord(chosen);
+    if (!hasAll) {
+      takeover.spareAbsentNodes();
+    }
   }
 }
