@@ -209,16 +209,18 @@ final class NodeLifecycleTest extends StockScenario {
   }
 
   @Test
-  void statusWarnsThatReplicasWithAppendOnlyFilesCannotBeCompared() {
+  void statusWarnsThatReplicasWithAppendOnlyFilesCannotBeComparedWithoutARecord() {
     start(2, SETTINGS);
     powerCycle();
+    List<Endpoint> known = replicas().stream().map(replica -> replica.address).toList();
+    world.supervisors().forEach(SimulatedSupervisor::kill);
+    world.supervisors().forEach(supervisor -> supervisor.restartOnNewDisk(known));
     for (SimulatedDataServer replica : replicas()) {
       replica.isAppendOnly = true;
       replica.restart(StartupData.DATA);
     }
 
-    world.run(5_000);
-
+    world.run(8_000);
     assertThat(status()).contains("nothing shows which has the last writes", "--keep");
   }
 

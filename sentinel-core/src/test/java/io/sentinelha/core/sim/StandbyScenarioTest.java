@@ -108,7 +108,7 @@ final class StandbyScenarioTest {
   /** Under its new replication ID, the head's offset says nothing about the source's history. */
   @Test
   void aHeadThatWasPromotedByHandGetsNoOlderCopyFromALaggingReplica() {
-    for (int phase = 0; phase < 1_000; phase += 500) {
+    for (int phase = 0; phase < 1_000; phase += 125) {
       TwoSites run = new TwoSites(new SimulationRun(1), false).start();
       SimulatedDataServer master = run.source.master();
       SimulatedDataServer head = run.standby.master();
@@ -158,7 +158,7 @@ final class StandbyScenarioTest {
 
   @Test
   void theLinkDoesNotReturnToAReplicaThatHasBecomeAGuardedMaster() {
-    for (int phase = 0; phase < 1_000; phase += 250) {
+    for (int phase = 0; phase < 1_000; phase += 100) {
       TwoSites guarded = new TwoSites(new SimulationRun(1), true).start();
       guarded.world.run(6_000 + phase);
       SimulatedDataServer former = guarded.source.master();

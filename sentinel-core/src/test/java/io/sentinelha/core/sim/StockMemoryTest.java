@@ -221,7 +221,7 @@ final class StockMemoryTest {
     third.restart();
     world.run(10_000);
     world.supervisor(3).kill();
-    world.run(20_000);
+    world.run(20_100);
     group.forgetEvents();
 
     startWithoutState(3);

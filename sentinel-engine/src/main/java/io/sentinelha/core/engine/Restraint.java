@@ -77,7 +77,7 @@ public final class Restraint {
 
   /** The same restraint on a clock that starts at this moment. */
   public Restraint countedFrom(long moment) {
-    return RestraintFactory.expires(this) ? new Restraint(kind, until - moment, reason) : this;
+    return until == Long.MAX_VALUE ? this : new Restraint(kind, until - moment, reason);
   }
 
   @Override

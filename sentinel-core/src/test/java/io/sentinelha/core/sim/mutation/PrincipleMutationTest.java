@@ -43,7 +43,7 @@ final class PrincipleMutationTest {
         mutation(
             "wait: an error is taken for silence",
             "failover.ReplicatedWrites",
-            "&& !link.view().isRefusing(ctx.now)",
+            "&& (!link.view().isRefusing(ctx.now) || link.isAuthRejected())",
             "",
             "FailoverDelayTest.aMasterThatAnswersWithAnErrorIsNotAwaited"),
         mutation(

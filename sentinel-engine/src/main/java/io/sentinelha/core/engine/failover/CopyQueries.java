@@ -61,8 +61,7 @@ public record CopyQueries(EngineContext ctx, MonitoredMaster master) {
   /** Answers a peer's request. */
   public void answer(long requestId) {
     CopyReport own =
-        new CopyReport(
-            master.address(), master.configEpoch.value(), new GroupCopies(master).known());
+        new CopyReport(master.address(), master.configEpoch.value(), master.topology.copies());
     ctx.answer(
         requestId, new EngineReply.OkWithMessage(translated(own, ctx::announced).toString()));
   }

@@ -22,11 +22,6 @@ import java.util.Set;
  */
 public record CopyTracker(EngineContext ctx, MonitoredMaster master) {
 
-  /** Whether the states must show that a master is current. In a lossless group, its proof does. */
-  boolean isNeeded() {
-    return !master.protocol().attemptsStopWrites();
-  }
-
   /** Asks the master about a current replica that has gone, before its next regular INFO. */
   public void run() {
     if (!master.isIdle() || master.isDown()) {
@@ -74,7 +69,7 @@ public record CopyTracker(EngineContext ctx, MonitoredMaster master) {
         || !master.topology.provesLoss(replica)) {
       return;
     }
-    if (isNeeded()) {
+    if (copies().isTracked()) {
       copies().set(node, CopyState.COVERED);
     } else if (replica.hasKeysUnlike(node) && !node.info().isReplica()) {
       // A master without a role is compared with all servers, and may rightly lack deleted keys.
@@ -96,14 +91,14 @@ public record CopyTracker(EngineContext ctx, MonitoredMaster master) {
     CopyState state = copies().stateOf(node);
     if (hasLoadedNothingMore
         && !node.info().isReplica()
-        && (state == CopyState.SPARED || (state == CopyState.UNKNOWN && isNeeded()))) {
+        && (state == CopyState.SPARED || (state == CopyState.UNKNOWN && copies().isTracked()))) {
       copies().set(node, CopyState.COVERED);
     }
   }
 
   /** Whether a restarted node may lack data that it had before. */
   private boolean hasLess(NodeData data, NodeData had) {
-    if (!isNeeded()) {
+    if (!copies().isTracked()) {
       return false;
     }
     OptionalLong progress = data.progressIn(had);
@@ -123,17 +118,17 @@ public record CopyTracker(EngineContext ctx, MonitoredMaster master) {
             && !current.info().isReplica()
             && replica.data().hasIdOf(current.data())
             && replica.data().offset() >= current.data().offset();
-    if (hasCaughtUp && isNeeded()) {
+    if (hasCaughtUp && copies().isTracked()) {
       inSync(replica);
     } else if ((state == CopyState.SPARED
-            || (state == CopyState.UNKNOWN && isNeeded() && !replica.info().isReplica()))
-        && EraseFacts.position(replica, current) != EraseGate.Position.NOT_CONTAINED) {
+            || (state == CopyState.UNKNOWN && copies().isTracked() && !replica.info().isReplica()))
+        && CopyPositions.of(replica, current) != EraseGate.Position.NOT_CONTAINED) {
       copies().set(replica, CopyState.COVERED);
     }
   }
 
   private void masterReported(DataNode node) {
-    if (!isNeeded()) {
+    if (!copies().isTracked()) {
       return;
     }
     if (copies().stateOf(node) == CopyState.UNKNOWN) {

@@ -67,14 +67,14 @@ public record Takeover(EngineContext ctx, MonitoredMaster master) {
         copies().set(node, CopyState.UNKNOWN);
       }
     }
-    if (next != master.node() && new CopyTracker(ctx, master).isNeeded()) {
+    if (next != master.node() && copies().isTracked()) {
       copies().set(next, CopyState.CURRENT);
     }
     expireReports();
   }
 
   private void byOwnChoice(DataNode chosen, boolean hasAllWrites) {
-    if (!new CopyTracker(ctx, master).isNeeded()) {
+    if (!copies().isTracked()) {
       spareKeysUnlike(chosen);
       return;
     }
@@ -110,7 +110,7 @@ public record Takeover(EngineContext ctx, MonitoredMaster master) {
     DataNode former = master.node();
     return former.isDrained()
         && copies().stateOf(former) == CopyState.CURRENT
-        && EraseFacts.position(former, chosen) == EraseGate.Position.CONTAINED;
+        && CopyPositions.of(former, chosen) == EraseGate.Position.CONTAINED;
   }
 
   /** The writes that a replica has skipped are safe only while another current one has them. */

@@ -7,7 +7,7 @@ import io.sentinelha.core.engine.failover.CopyQueries;
 import io.sentinelha.core.engine.failover.CopyTracker;
 import io.sentinelha.core.engine.failover.DownQueries;
 import io.sentinelha.core.engine.failover.ElectionTrigger;
-import io.sentinelha.core.engine.failover.EvictionSuspension;
+import io.sentinelha.core.engine.failover.EvictionResumption;
 import io.sentinelha.core.engine.failover.Failback;
 import io.sentinelha.core.engine.failover.FailoverAbort;
 import io.sentinelha.core.engine.failover.FailoverPauses;
@@ -86,7 +86,7 @@ record RuleRunner(EngineContext ctx, MasterRegistry registry) {
       new OutdatedMaster(ctx, master).run();
       master.protocol().reconcileRoles();
       new GuardEnforcer(ctx, master).run();
-      new EvictionSuspension(ctx, master).run();
+      new EvictionResumption(ctx, master).run();
       new FullSyncDelay(ctx, master).run();
       new DownQueries(ctx, master).run();
     } else if (new FailoverCommands(ctx, master).completesFailoverInTilt()) {

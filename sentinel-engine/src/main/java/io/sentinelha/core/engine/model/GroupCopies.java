@@ -2,8 +2,6 @@ package io.sentinelha.core.engine.model;
 
 import io.sentinelha.core.engine.CopyState;
 import io.sentinelha.core.engine.Endpoint;
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -12,6 +10,11 @@ import java.util.stream.Stream;
  * supervisor that was down has missed what happened meanwhile, so its own record is not enough.
  */
 public record GroupCopies(MonitoredMaster master) {
+
+  /** Whether the states must show that a master is current. In a lossless group, its proof does. */
+  public boolean isTracked() {
+    return !master.protocol().attemptsStopWrites();
+  }
 
   /** By this supervisor's own record. */
   public CopyState stateOf(DataNode node) {
@@ -70,14 +73,6 @@ public record GroupCopies(MonitoredMaster master) {
         .filter(report -> report.master().equals(master.address()))
         .map(report -> report.copies().get(node.address))
         .orElse(CopyState.UNKNOWN);
-  }
-
-  /** The known states, as they are saved. */
-  public Map<Endpoint, CopyState> known() {
-    Map<Endpoint, CopyState> known = new LinkedHashMap<>();
-    master.nodes().forEach(node -> known.put(node.address, stateOf(node)));
-    known.values().removeIf(CopyState.UNKNOWN::equals);
-    return Collections.unmodifiableMap(known);
   }
 
   void restore(Map<Endpoint, CopyState> saved) {

@@ -628,7 +628,7 @@ public final class MonitoredMaster extends Schedulable {
         mode.saved(),
         lineChange,
         stock.memory,
-        new GroupCopies(this).known());
+        topology.copies());
   }
 
   /** Throws if the state between two steps is impossible. */

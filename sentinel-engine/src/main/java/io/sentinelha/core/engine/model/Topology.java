@@ -1,5 +1,6 @@
 package io.sentinelha.core.engine.model;
 
+import io.sentinelha.core.engine.CopyState;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.Role;
@@ -66,6 +67,14 @@ public final class Topology {
     all.add(master);
     all.addAll(replicas.values());
     return all;
+  }
+
+  /** The known state of each node's copy, as it is saved. */
+  public Map<Endpoint, CopyState> copies() {
+    Map<Endpoint, CopyState> known = new LinkedHashMap<>();
+    nodes().forEach(node -> known.put(node.address, node.copy.state));
+    known.values().removeIf(CopyState.UNKNOWN::equals);
+    return known;
   }
 
   /** Maps an address to the one under which the same node is known; others are unchanged. */
