@@ -120,7 +120,7 @@ record Deviation(String request, String answer, String reason, List<String> undo
           of("sentinel set mymaster min-replicas-to-write 0", "+OK|", OWN),
           of("sentinel set mymaster min-replicas-max-lag 10", "+OK|", OWN),
           of("sentinel set mymaster connection-refused-down-after-milliseconds 0", "+OK|", OWN),
-          of("sentinel help", "*81|+SENTINEL <subcommand> [<arg> [value] [opt] ...].", WORDS),
+          of("sentinel help", "*84|+SENTINEL <subcommand> [<arg> [value] [opt] ...].", WORDS),
           of("sentinel status nosuch", "-ERR No such master", OWN_COMMAND),
           of("sentinel history mymaster", "*0|", OWN_COMMAND),
           of("sentinel history nosuch", "-ERR No such master with that name|", OWN_COMMAND),

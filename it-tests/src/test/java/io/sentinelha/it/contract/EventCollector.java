@@ -27,6 +27,8 @@ final class EventCollector implements AutoCloseable {
           Pattern.compile("[+-]tilt .*"),
           // Only Sentinel HA reports the data lost in a failover.
           Pattern.compile("[+]loss .*"),
+          // Only Sentinel HA saves a delay of full syncs.
+          Pattern.compile("[+]sync-delay-saved .*"),
           // Only Sentinel HA reports a duplicate supervisor ID.
           Pattern.compile("[+]sentinel-same-id .*"));
 

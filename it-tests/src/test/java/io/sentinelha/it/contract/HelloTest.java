@@ -112,8 +112,10 @@ final class HelloTest {
             "127.0.0.1,5001,{A},9,mymaster,127.0.0.1,{P},9",
             "127.0.0.1,5001,{A},9,mymaster,127.0.0.1,{P},8",
             "127.0.0.1,5001,{A},12,mymaster,127.0.0.1,{P},12")) {
-      pair.assertSame(HELLO + hello);
-      pair.assertSame(WHERE);
+      // The named node is still a replica, which Sentinel HA marks as down after a second.
+      String down = "+sdown master mymaster 127.0.0.1 <port 2>";
+      pair.assertSameApartFrom(HELLO + hello, down);
+      pair.assertSameApartFrom(WHERE, down);
     }
   }
 

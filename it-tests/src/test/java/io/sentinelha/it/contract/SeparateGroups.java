@@ -6,6 +6,7 @@ import io.sentinelha.group.Await;
 import io.sentinelha.it.Product;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** A redis-sentinel and a Sentinel HA supervisor, each monitoring its own, identical group. */
@@ -35,6 +36,14 @@ final class SeparateGroups implements AutoCloseable {
   void assertSame(String step) throws IOException {
     LoneSupervisor.Outcome expected = real.take(step);
     assertThat(ours.take(step)).as(step).isEqualTo(expected);
+  }
+
+  /** The same, apart from an event that Sentinel HA publishes after a time. */
+  void assertSameApartFrom(String step, String timedEvent) throws IOException {
+    LoneSupervisor.Outcome expected = real.take(step);
+    LoneSupervisor.Outcome found = ours.take(step);
+    List<String> events = found.events().stream().filter(e -> !e.equals(timedEvent)).toList();
+    assertThat(new LoneSupervisor.Outcome(found.reply(), events)).as(step).isEqualTo(expected);
   }
 
   /** Asserts that the replies become equal; they can differ while links are reconnecting. */

@@ -5,6 +5,7 @@ import static io.sentinelha.core.engine.SyncDelaySettings.DISKLESS;
 import static io.sentinelha.core.engine.SyncDelaySettings.MAX_REPLICAS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.core.engine.Credentials;
 import io.sentinelha.core.engine.Guard;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.WriteSafety;
@@ -124,6 +125,13 @@ final class FullSyncDelayTest extends StockScenario {
     world.run(30_000);
 
     assertThat(master.config.rewrites).isZero();
+  }
+
+  @Test
+  void aLimitedUserSendsNoCommandThatItMayBeDenied() {
+    PrimarySettings limited = SETTINGS.withAuth(Credentials.NONE.withUser("watcher"));
+
+    assertThat(start(limited, REDIS_6, _ -> {}).config.requests).isZero();
   }
 
   @Test

@@ -158,9 +158,15 @@ final class StandbyScenarioTest {
 
   @Test
   void theLinkDoesNotReturnToAReplicaThatHasBecomeAGuardedMaster() {
-    for (int phase = 0; phase < 1_000; phase += 100) {
+    for (int phase = 0; phase < 2_500; phase += 250) {
       TwoSites guarded = new TwoSites(new SimulationRun(1), true).start();
-      guarded.world.run(6_000 + phase);
+      guarded.world.run(6_000);
+      guarded.link.sessions.values().forEach(session -> session.server().setPriority(1));
+      guarded.world.run(11_000);
+      // The head reconnects by a survey from before the promotion.
+      guarded.link.kill();
+      guarded.link.restart();
+      guarded.world.run(phase);
       SimulatedDataServer former = guarded.source.master();
 
       guarded

@@ -64,7 +64,10 @@ public record FullSyncDelay(EngineContext ctx, MonitoredMaster master) {
       return;
     }
     node.syncDelay.isChecked = true;
-    if (info.hasConfigFile() && !info.keyStats().isAppendOnly()) {
+    // The user in Redis Sentinel's manual may not read settings, and each refusal is logged.
+    boolean mayRead =
+        master.settings().auth().user().isEmpty() || master.settings().enforcedGuard().isOn();
+    if (mayRead && info.hasConfigFile() && !info.keyStats().isAppendOnly()) {
       node.send(new LinkRequest.ReadConfig(SyncDelaySettings.PATTERN));
     }
   }
