@@ -242,8 +242,9 @@ public final class SimulatedDataServer extends SimulatedHost {
   }
 
   /** Whether it delays full syncs, or has a file in which the supervisors can make it do so. */
-  public boolean canDelayFullSyncs() {
-    return syncDelayMillis > 0 || (config.hasFile() && !config.isReadOnly && !config.isDenied);
+  public boolean canDelayFullSyncs(boolean mayBeConfigured) {
+    return syncDelayMillis > 0
+        || (mayBeConfigured && config.hasFile() && !config.isReadOnly && !config.isDenied);
   }
 
   /** Sets keys that no checker tracks. */

@@ -46,7 +46,7 @@ import java.util.function.Consumer;
  *   <li>A replica copies its master unasked after that master has lost data, and the supervisors
  *       have no chance to step in. They need a majority that is not in tilt and reaches both nodes
  *       throughout, a replica that they may promote, and a master that delays full syncs, or that
- *       they can configure to.
+ *       they may configure to, which an explicit {@code write-safety none} rules out.
  * </ul>
  */
 public final class ErasureChecker implements SimulationObserver {
@@ -159,10 +159,7 @@ public final class ErasureChecker implements SimulationObserver {
       if (samples.size() > INFO_AGE_MILLIS / SAMPLE_MILLIS + 1) {
         samples.removeFirst();
       }
-      // A failover that was given up, or a changed monitor line, promotes no server.
-      if (node.isMaster() && !successionOf(node).master().isMaster() && isWatched(node)) {
-        takeOver(node);
-      }
+      checkAdoption(node);
     }
     successions.forEach((group, succession) -> {
       if (isWatched(succession.master())) {
@@ -171,6 +168,14 @@ public final class ErasureChecker implements SimulationObserver {
         watchedSince.remove(group);
       }
     });
+  }
+
+  /** A failover that was given up, or a changed monitor line, promotes no server. */
+  private void checkAdoption(SimulatedDataServer node) {
+    SimulatedDataServer former = successionOf(node).master();
+    if (node.isMaster() && !(former.isAlive() && former.isMaster()) && isWatched(node)) {
+      takeOver(node);
+    }
   }
 
   /** Whether a majority of the supervisors names this master, and reaches it. */
@@ -240,7 +245,11 @@ public final class ErasureChecker implements SimulationObserver {
   /** Whether a leader could make this node the master, or keep it, and can see how far it is. */
   private boolean isAlternative(SimulatedDataServer node) {
     NodeHistory history = historyOf(node);
+    if (node == successionOf(node).master() && node.lacksData()) {
+      return false; // It has forked from an older file, so no offset shows what it has.
+    }
     if (node.isMaster()) {
+
       return node == successionOf(node).master()
           && history.acceptedAt >= world.scheduler.now() - INFO_AGE_MILLIS;
     }
@@ -250,7 +259,9 @@ public final class ErasureChecker implements SimulationObserver {
 
   @Override
   public void promoted(SimulatedDataServer node) {
-    if (!node.isPromotedByHand()) {
+    if (node.isPromotedByHand()) {
+      historyOf(node).keysAtTakeover = 0;
+    } else {
       takeOver(node);
     }
   }
@@ -307,7 +318,9 @@ public final class ErasureChecker implements SimulationObserver {
   }
 
   private void checkSync(SimulatedDataServer node, Dataset before, SimulatedDataServer source) {
+    checkAdoption(source);
     BitSet lost = acknowledgedOnlyIn(before, source);
+
     successionOf(node).retainProtected(lost);
     world.dataOf(node.group).stream()
         .filter(SimulatedDataServer::isAlive)
@@ -351,7 +364,7 @@ public final class ErasureChecker implements SimulationObserver {
             .filter(member -> reachability.since(member, source) <= lossAt + SAMPLE_MILLIS)
             .toList();
     return replica.priority() > 0
-        && source.canDelayFullSyncs()
+        && source.canDelayFullSyncs(!bounds.isLevelNone())
         && reachability.isMajority(able.size())
         && able.stream()
             .allMatch(a -> able.stream().allMatch(b -> reachability.since(a, b) <= before));
