@@ -1,5 +1,6 @@
 package io.sentinelha.core.engine.failover;
 
+import io.sentinelha.core.engine.CopyState;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.Guard;
@@ -9,7 +10,9 @@ import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover.AwaitingPromotion;
+import io.sentinelha.core.engine.model.GroupCopies;
 import io.sentinelha.core.engine.model.MonitoredMaster;
+import io.sentinelha.core.engine.model.NodeSnapshot;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -31,13 +34,39 @@ public record RoleCommands(EngineContext ctx, MonitoredMaster master) {
 
   /** Whether a node may be made a replica of another now. Its next replies end any wait. */
   public boolean maySync(DataNode node, DataNode target) {
-    if (master.protocol().delaysSync(node, target)) {
+    if (master.protocol().delaysSync(node, target)
+        || master.replicas().stream().anyMatch(r -> isExposed(r, target) && follows(r, node))) {
       return false;
     }
     return follows(node, target)
         || (verdict(node, target) instanceof EraseGate.Permit permit
             && !(permit == EraseGate.Permit.LAST_WRITES
                 && new CopyQueries(ctx, master).awaitsReports()));
+  }
+
+  /**
+   * Takes a spared replica off the node that it follows, whose next restart or sync would erase it.
+   * Without a master, it keeps its data until an operator decides.
+   */
+  void detachIfExposed(DataNode node) {
+    if (isExposed(node, master.current())
+        && node.link.canSend(1)
+        && node.roleRetry.isDue(ctx.now)) {
+      node.task.replicaOfTarget = Optional.empty();
+      node.send(new LinkRequest.ChangeRole(Optional.of(NodeSnapshot.NO_MASTER), Guard.OFF, true));
+      node.requestInfo();
+      node.roleRetry.sent(ctx.now);
+      master.events.publish(EventName.FENCE, node);
+    }
+  }
+
+  private boolean isExposed(DataNode node, DataNode target) {
+    return new GroupCopies(master).stateOf(node) == CopyState.SPARED
+        && node != target
+        && node.isReachable()
+        && !master.protocol().onlyLeaderAssignsRoles()
+        && master.topology.upstream(node).isPresent()
+        && whyLeftAlone(node, target).equals(Optional.of(LeftAlone.ONLY_COPY));
   }
 
   private EraseGate.Verdict verdict(DataNode node, DataNode target) {

@@ -83,6 +83,7 @@ public record RoleReconciler(EngineContext ctx, MonitoredMaster master) {
       node.roleRetry.reset();
     } else if (master.isIdle() && !isOutside) {
       if (!isMaster) {
+        new RoleCommands(ctx, master).detachIfExposed(node);
         correct(node, isAstray(node), EventName.FIX_SLAVE_CONFIG);
       } else if (!node.task.beingPromoted && master.nodes().stream().noneMatch(node::isAliasOf)) {
         demote(node);

@@ -86,7 +86,7 @@ public record Takeover(EngineContext ctx, MonitoredMaster master) {
     } else {
       copies().setOthers(chosen, CopyState.SPARED);
       // A master that has just restarted with less than the chosen node has only its last writes.
-      if (chosen.task.provesLoss) {
+      if (chosen.task.provesLoss && !master.node().restartTracker.hasLastingWrites()) {
         copies().set(master.node(), CopyState.COVERED);
       }
     }
@@ -116,10 +116,18 @@ public record Takeover(EngineContext ctx, MonitoredMaster master) {
   /** The writes that a replica has skipped are safe only while another current one has them. */
   private boolean isComplete(DataNode node) {
     return copies().wasCurrent(node)
+        && !hasGoneOnWithLess()
         && (!node.info().isIncomplete()
             || master.replicas().stream()
                 .anyMatch(
                     r -> r.isReachable() && !r.info().isIncomplete() && copies().wasCurrent(r)));
+  }
+
+  /** The master has lost data in a restart, but has since taken writes that no older copy has. */
+  private boolean hasGoneOnWithLess() {
+    DataNode former = master.node();
+    return copies().stateOf(former) == CopyState.COVERED
+        && former.restartTracker.hasLastingWrites();
   }
 
   private void expireReports() {

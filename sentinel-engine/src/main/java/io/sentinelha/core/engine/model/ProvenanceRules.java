@@ -102,13 +102,12 @@ record ProvenanceRules(DataNode master, Map<Endpoint, DataNode> replicas) {
   /** Whether the replica has data that the master has restarted without. */
   boolean provesLoss(DataNode replica) {
     RestartTracker restart = master.restartTracker;
-    // A promotion forks the history too, and leaves the former master ahead. That one does not
-    // start as a replica.
-    boolean hasRestarted =
-        replica.info().isReplica() && replica.followsMaster() && replica.info().wasNeverSynced();
-    return (restart.provesLoss(replica.address, replica.data(), master.data())
-            || (hasRestarted && restart.hasLaterSnapshot(replica.address, replica.data())))
-        && !mayHaveCopiedMaster(replica);
+    // A promotion forks the history too, and leaves the former master ahead.
+    boolean isFollower = replica.info().isReplica() && replica.followsMaster();
+
+    return (isFollower && restart.isPastSnapshot(replica.address, replica.data()))
+        || (restart.provesLoss(replica.address, replica.data(), master.data())
+            && !mayHaveCopiedMaster(replica));
   }
 
   /**

@@ -5,6 +5,7 @@ import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.KeyStats;
 import io.sentinelha.core.engine.NodeData;
 import io.sentinelha.core.engine.NodeInfo;
+import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.context.EngineTime;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,14 @@ public final class RestartTracker {
   /** Since when the master serves, and has data or has taken writes. */
   private long servingSince = EngineTime.NEVER;
 
+  /** The last time at which the present process had made no changes, if that is known. */
+  private long unchangedAt = EngineTime.NEVER;
+
+  private long seenChanges;
+
+  /** Whether it has taken writes for so long that they are more than its last ones. */
+  private boolean hasLastingWrites;
+
   /** Whether the present process was seen without a role. */
   private boolean isHeldBack;
 
@@ -50,9 +59,15 @@ public final class RestartTracker {
     witnesses = List.copyOf(replicas.keySet());
     isHeldBack = false;
     servingSince = EngineTime.NEVER;
+    unchangedAt = EngineTime.NEVER;
+    seenChanges = 0;
+    hasLastingWrites = false;
   }
 
   void masterReported(LastInfo info, long changes, long now) {
+    if (!witnesses.isEmpty()) {
+      trackWrites(info, changes, now);
+    }
     if (info.isLoading()) {
       servingSince = EngineTime.NEVER;
       return;
@@ -75,7 +90,24 @@ public final class RestartTracker {
     }
   }
 
-  void replicaSynced(Endpoint replica) {
+  private void trackWrites(LastInfo info, long changes, long now) {
+    boolean isStarting =
+        info.isLoading() || (start.isEmpty() && info.data().stats().hasJustStarted());
+    if (isStarting || (changes == 0 && seenChanges == 0)) {
+      unchangedAt = now;
+    } else if (changes != seenChanges) {
+      hasLastingWrites = EngineTime.passed(now, unchangedAt, Timings.LAST_WRITES);
+    }
+    seenChanges = changes;
+  }
+
+  /** Whether the writes since the restart are too many to be erased as a master's last ones. */
+  public boolean hasLastingWrites() {
+    return hasLastingWrites;
+  }
+
+  /** This replica's data no longer says what the master had before its restart. */
+  void dismiss(Endpoint replica) {
     if (witnesses.contains(replica)) {
       witnesses = witnesses.stream().filter(other -> !other.equals(replica)).toList();
     }
@@ -110,10 +142,10 @@ public final class RestartTracker {
   }
 
   /**
-   * Whether a replica's snapshot is later than the one that the master has loaded. That needs no
+   * Whether a replica is further than the snapshot that the master has loaded. That needs no
    * earlier INFO, which supervisors lack after a power cut.
    */
-  boolean hasLaterSnapshot(Endpoint replica, NodeData data) {
+  boolean isPastSnapshot(Endpoint replica, NodeData data) {
     return witnesses.contains(replica)
         && data.hasKeys()
         && start

@@ -262,7 +262,7 @@ public final class Topology {
     // OnlyCopyTest.aPromotedCopyOfAnEmptiedMasterDoesNotEraseTheOnlyCopy
     boolean isPromoted = before.isReplica() && reply.role().equals(Optional.of(Role.PRIMARY));
     if (isPromoted && provenance().mayHaveCopiedMaster(node)) {
-      master.restartTracker.replicaSynced(node.address);
+      master.restartTracker.dismiss(node.address);
     }
     if (!reply.runId().orElse(before.runId()).equals(before.runId())) {
       node.skips.processSeen(reply.keyStats(), before.runId().isEmpty());
@@ -293,8 +293,13 @@ public final class Topology {
     }
     provenance.compareWithMaster(node);
     learnAlias(node, before);
-    if (info.replicationUp() && node.data().hasIdOf(master.data())) {
-      master.restartTracker.replicaSynced(node.address);
+    // Whoever demotes a node has given up its data, which may even be another application's.
+    // LateCopyTest.aDemotedNodeProvesNoLoss
+    boolean isDemoted = !before.isReplica() && before.runId().equals(info.runId());
+    if ((isDemoted && info.isReplica() && node.followsMaster())
+        || (info.replicationUp() && node.data().hasIdOf(master.data()))) {
+
+      master.restartTracker.dismiss(node.address);
     }
   }
 

@@ -1,0 +1,95 @@
+package io.sentinelha.core.sim;
+
+import static io.sentinelha.core.sim.SimulationRun.MASTER;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sentinelha.core.sim.SimulatedDataServer.StartupData;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** A master restarts with less data, and another copy shows up only later. */
+final class LateCopyTest extends StockScenario {
+
+  private SimulatedDataServer startWithSyncDelay(int replicas) {
+    SimulatedDataServer master = start(replicas, SETTINGS);
+    world.servers().forEach(server -> server.syncDelayMillis = 5_000);
+    return master;
+  }
+
+  @Test
+  void aDemotedNodeProvesNoLoss() {
+    SimulatedDataServer master = startWithSyncDelay(1);
+    SimulatedDataServer tenant = world.data(2);
+    tenant.kill();
+    tenant.giveAddressAway(true);
+    master.kill();
+    master.restart(StartupData.EMPTY);
+    world.run(15_000);
+
+    tenant.replicaOf(Optional.of(master.address));
+    world.run(15_000);
+
+    assertThat(world.allAgreeOn(master)).isTrue();
+    assertThat(tenant.isLinked()).isTrue();
+  }
+
+  @Test
+  void theWritesOfAMasterThatWentOnWithLessAreNotItsLastOnes() {
+    SimulatedDataServer master = startWithSyncDelay(1);
+    SimulatedDataServer replica = world.data(2);
+    replica.kill();
+    master.kill();
+    master.restart(StartupData.EMPTY);
+    world.run(5_000);
+    int write = world.writes() - 1;
+    world.run(25_000);
+
+    replica.restart();
+    awaitMaster(replica, DELAY_MILLIS);
+    world.run(30_000);
+
+    assertThat(master.data().contains(write)).isTrue();
+    assertThat(world.supervisor(1).master(MASTER).leftAlone()).containsKey(master.address);
+  }
+
+  @Test
+  void aSparedReplicaDoesNotCopyItsFormerMaster() {
+    SimulatedDataServer master = start(2, SETTINGS);
+    SimulatedDataServer spared = world.data(2);
+    spared.setPriority(0);
+    Dataset snapshot = master.data().copy();
+
+    world.data(3).kill();
+    world.run(30_000);
+    int write = world.writes() - 1;
+    world.run(1_000);
+    master.kill();
+    world.data(3).restart();
+    awaitMaster(world.data(3), 2 * DELAY_MILLIS);
+    world.run(5_000);
+
+    master.replaceFile(snapshot);
+    master.restart(StartupData.OLD);
+    world.run(60_000);
+
+    assertThat(spared.data().contains(write)).isTrue();
+  }
+
+  @Test
+  void supervisorsThatStartAfterTheMasterSeeThatItsSnapshotIsOld() {
+    SimulatedDataServer master = startWithSyncDelay(2);
+    Dataset snapshot = master.data().copy();
+    world.run(10_000);
+    int write = world.writes() - 1;
+    world.run(1_000);
+    world.supervisors().forEach(SimulatedHost::kill);
+    master.kill();
+    master.replaceFile(snapshot);
+
+    master.restart(StartupData.OLD);
+    world.supervisors().forEach(SimulatedHost::restart);
+    world.run(30_000);
+
+    assertThat(world.servers()).allMatch(server -> server.data().contains(write));
+  }
+}
