@@ -37,6 +37,8 @@ import picocli.CommandLine.Option;
     })
 public final class FailoverBench implements Callable<Integer> {
 
+  private static final long SWITCHOVER_MILLIS = 3_000;
+
   private enum Fault {
     KILL9,
     /** SIGKILL, and an immediate start from the append-only file. */
@@ -66,6 +68,17 @@ public final class FailoverBench implements Callable<Integer> {
       description =
           "Restart a killed master as a replica of no server, as Redis needs at lossless.")
   private boolean startsWithoutRole;
+
+  @Option(
+      names = "--priorities",
+      description = "Give the servers different priorities, so that a switchover may follow.")
+  private boolean hasPriorities;
+
+  @Option(
+      names = "--load",
+      defaultValue = "0",
+      description = "Further clients that write at full speed; their writes are not checked.")
+  private int loadWriters;
 
   @Override
   public Integer call() throws IOException, InterruptedException {
@@ -141,8 +154,12 @@ public final class FailoverBench implements Callable<Integer> {
       if (fault == Fault.RESTART) {
         keepAppendOnlyFile(group.primary());
       }
+      if (hasPriorities) {
+        setPriorities();
+      }
       List<Integer> ports = group.supervisors().stream().map(s -> s.port).toList();
-      try (SentinelWriter writer = new SentinelWriter(ports, "round" + number, 0)) {
+      try (SentinelWriter writer = new SentinelWriter(ports, "round" + number, 0);
+          var _ = new WriterPool(group, loadWriters, "load" + number, 0)) {
         // Inject the fault at a random phase of the ping cycle.
         LockSupport.parkNanos((1_000 + random.nextInt(1_000)) * 1_000_000L);
         return measure(writer);
@@ -168,9 +185,11 @@ public final class FailoverBench implements Callable<Integer> {
         failing.pause();
       }
       Observation seen = observe(failing.port, start, writer);
-      long lost = seen.newMaster > 0 ? writer.missingOn(seen.newMaster).size() : -1;
+      int master = seen.newMaster > 0 && hasPriorities ? finalMaster() : seen.newMaster;
+      long lost = master > 0 ? writer.missingOn(master).size() : -1;
+
       long epochs = configEpoch() - epoch;
-      double rejoined = seen.newMaster > 0 ? rejoin(failing, seen.newMaster) : -1;
+      double rejoined = master > 0 ? rejoin(failing, master) : -1;
       return new Round(seen.first, seen.all, seen.write, rejoined, lost, epochs);
     }
 
@@ -195,6 +214,24 @@ public final class FailoverBench implements Callable<Integer> {
           rejoined,
           writer.missingOn(first.port()).size(),
           configEpoch() - epoch);
+    }
+
+    private void setPriorities() throws IOException {
+      int priority = 0;
+      for (ServerProcess server : group.servers()) {
+        priority += 10;
+        try (RespClient client = group.serverAt(server.port)) {
+          client.call("CONFIG", "SET", "replica-priority", Integer.toString(priority));
+        }
+      }
+    }
+
+    /** The master after a switchover to the preferred replica, if one follows. */
+    private int finalMaster() throws IOException, InterruptedException {
+      Thread.sleep(SWITCHOVER_MILLIS);
+      try (RespClient client = group.supervisorAt(group.supervisors().getFirst().port)) {
+        return ProcessGroup.primaryAt(client).orElse(-1);
+      }
     }
 
     private void keepAppendOnlyFile(ServerProcess server) throws IOException {
