@@ -136,7 +136,7 @@ final class SimulatedSite {
     SimulatedDataServer master = master();
     for (SimulatedDataServer server : servers()) {
       if (server != master
-          && server.isMaster()
+          && !server.follows().equals(Optional.of(master.address))
           && supervisors.stream()
               .allMatch(
                   s -> s.isRunning() && s.master(name).leftAlone().containsKey(server.address))) {

@@ -93,6 +93,9 @@ public final class ErasureChecker implements SimulationObserver {
     /** The process that last completed a full sync, and so has a position. */
     int syncedIncarnation;
 
+    /** It has restarted as a master from an older snapshot, so no offset shows what it has. */
+    boolean hasForkedFromOldFile;
+
     long keysAtTakeover;
     long acceptedAt = Long.MIN_VALUE;
     long replacedAt = Long.MIN_VALUE;
@@ -245,8 +248,8 @@ public final class ErasureChecker implements SimulationObserver {
   /** Whether a leader could make this node the master, or keep it, and can see how far it is. */
   private boolean isAlternative(SimulatedDataServer node) {
     NodeHistory history = historyOf(node);
-    if (node == successionOf(node).master() && node.lacksData()) {
-      return false; // It has forked from an older file, so no offset shows what it has.
+    if (history.hasForkedFromOldFile) {
+      return false;
     }
     if (node.isMaster()) {
 
@@ -314,6 +317,7 @@ public final class ErasureChecker implements SimulationObserver {
         successionOf(node).giveUp(history.missingFromFile);
       }
     }
+    history.hasForkedFromOldFile = why == Discard.OLD_FILE && node.isMaster();
     history.replacedAt = world.scheduler.now();
   }
 

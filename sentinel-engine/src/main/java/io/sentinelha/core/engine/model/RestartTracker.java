@@ -54,6 +54,8 @@ public final class RestartTracker {
         || replicas.values().stream().anyMatch(r -> r.hasKeys() && r.hasIdOf(had))) {
       before = had;
       unseenChanges = had.keys().isPresent() ? 0 : changes;
+      hasLastingWrites = false;
+
       start = Optional.empty();
     }
     witnesses = List.copyOf(replicas.keySet());
@@ -61,7 +63,6 @@ public final class RestartTracker {
     servingSince = EngineTime.NEVER;
     unchangedAt = EngineTime.NEVER;
     seenChanges = 0;
-    hasLastingWrites = false;
   }
 
   void masterReported(LastInfo info, long changes, long now) {
@@ -92,11 +93,11 @@ public final class RestartTracker {
 
   private void trackWrites(LastInfo info, long changes, long now) {
     boolean isStarting =
-        info.isLoading() || (start.isEmpty() && info.data().stats().hasJustStarted());
+        info.isLoading() || (seenChanges == 0 && info.data().stats().hasJustStarted());
     if (isStarting || (changes == 0 && seenChanges == 0)) {
       unchangedAt = now;
     } else if (changes != seenChanges) {
-      hasLastingWrites = EngineTime.passed(now, unchangedAt, Timings.LAST_WRITES);
+      hasLastingWrites |= EngineTime.passed(now, unchangedAt, Timings.LAST_WRITES);
     }
     seenChanges = changes;
   }
