@@ -161,6 +161,7 @@ final class Tour {
 
   private void maintain() throws IOException {
     terminal.run(0, "wait mymaster");
+    terminal.show("keep", 0, "failover mymaster --keep 10.0.0.2:6379 --dry-run");
     terminal.run(0, "backup mymaster backup.rdb");
     terminal.show("restore", 0, "restore mymaster backup.rdb --replace --yes");
     terminal.show("pause", 0, "pause mymaster --for 15m --reason 'new switches in rack 4'");

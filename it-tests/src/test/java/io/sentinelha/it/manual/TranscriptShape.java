@@ -18,6 +18,7 @@ final class TranscriptShape {
           Map.entry("\\b\\d+(\\.\\d+)? (bytes|B|KiB|kB)\\b", "SIZE"),
           Map.entry("(?<![\\d.])\\d+\\.\\d+\\.\\d+(-SNAPSHOT)?(?![\\d.])", "VERSION"),
           Map.entry("(offset |RDB version )\\d+", "$1N"),
+          Map.entry("(offset N of )\\p{XDigit}{8}", "$1ID"),
           // A vote that comes late costs an epoch.
           Map.entry("(epoch |mymaster:|\\+vote-for-leader \\w+ )\\d+", "$1N"));
 
