@@ -596,7 +596,9 @@ final class SimulatedReplication {
   int goodReplicas(long maxLag) {
     int good = 0;
     for (Map.Entry<SimulatedDataServer, Follower> entry : followers.entrySet()) {
-      if (now() - entry.getValue().ackAt <= maxLag) {
+      // Redis counts a replica only once it is online.
+      if (now() - entry.getValue().ackAt <= maxLag
+          && !entry.getKey().replication().awaitsSnapshotOf(me)) {
         good++;
       }
     }

@@ -323,6 +323,9 @@ public final class ErasureChecker implements SimulationObserver {
 
   private void checkSync(SimulatedDataServer node, Dataset before, SimulatedDataServer source) {
     checkAdoption(source);
+    if (node == successionOf(node).master() && source.isMaster() && source.isPromotedByHand()) {
+      takeOver(source); // A single supervisor may follow a changed line.
+    }
     BitSet lost = acknowledgedOnlyIn(before, source);
 
     successionOf(node).retainProtected(lost);
