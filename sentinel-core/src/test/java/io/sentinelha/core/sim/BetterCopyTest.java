@@ -183,6 +183,41 @@ final class BetterCopyTest extends StockScenario {
     assertThat(world.servers()).allMatch(server -> server.data().contains(lateWrite));
   }
 
+  /** The former master wakes up, and still lists its successor as a replica. */
+  @Test
+  void aMastersOutdatedListOfReplicasMakesNoCopyCurrent() {
+    SimulatedDataServer former = start(1, SETTINGS);
+    SimulatedDataServer successor = world.data(2);
+    former.pause();
+    awaitMaster(successor, WAIT_MILLIS);
+    world.run(10_000);
+    lateWrite = world.writes() - 1;
+    world.run(30_000);
+    successor.powerOff();
+    former.resume();
+    awaitMaster(former, WAIT_MILLIS);
+    world.run(1_000);
+
+    successor.restart();
+    world.run(30_000);
+
+    assertIsSpared(successor);
+  }
+
+  @Test
+  void aWorkingMasterStaysIfOnlyAnIncompleteReplicaCatchesUp() {
+    SimulatedDataServer master = start(2, SETTINGS);
+    world.data(2).hasSkippedCommands = true;
+    world.run(11_000);
+    world.network.cut(master, world.data(3));
+    world.run(1_000);
+
+    force();
+    world.run(20_000);
+
+    assertThat(world.allAgreeOn(master)).isTrue();
+  }
+
   @Test
   void aMasterThatWasPartitionedWithASupervisorRejoins() {
     SimulatedDataServer master = start(2, SETTINGS);

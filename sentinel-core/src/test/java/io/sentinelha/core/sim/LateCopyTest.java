@@ -76,6 +76,48 @@ final class LateCopyTest extends StockScenario {
   }
 
   @Test
+  void aSuccessorThatRestartsDuringItsFailoverErasesNoReplica() {
+    SimulatedDataServer master = startWithSyncDelay(3);
+    SimulatedDataServer successor = world.data(2);
+    successor.setPriority(1);
+    world.supervisor(3).kill();
+    world.network.cut(successor, world.data(4));
+    world.run(2_000);
+    int write = world.writes() - 5;
+    master.kill();
+    world.runUntil("a replica has moved", () -> follows(world.data(3), successor), DELAY_MILLIS);
+    world.run(500);
+
+    successor.kill();
+    successor.restart(StartupData.EMPTY);
+    world.run(240_000);
+
+    assertThat(world.data(3).data().contains(write)).isTrue();
+  }
+
+  private static boolean follows(SimulatedDataServer replica, SimulatedDataServer master) {
+    return replica.follows().equals(Optional.of(master.address));
+  }
+
+  @Test
+  void aReplicaThatWasPromotedByHandIsSparedBesideAnOlderSnapshot() {
+    SimulatedDataServer master = start(1, SETTINGS);
+    Dataset snapshot = master.data().copy();
+    world.run(10_000);
+    int write = world.writes() - 5;
+    world.supervisors().forEach(SimulatedHost::kill);
+    master.kill();
+    master.replaceFile(snapshot);
+    world.data(2).promoteByHand();
+
+    master.restart(StartupData.OLD);
+    world.supervisors().forEach(SimulatedHost::restart);
+    world.run(30_000);
+
+    assertThat(world.data(2).data().contains(write)).isTrue();
+  }
+
+  @Test
   void supervisorsThatStartAfterTheMasterSeeThatItsSnapshotIsOld() {
     SimulatedDataServer master = startWithSyncDelay(2);
     Dataset snapshot = master.data().copy();

@@ -46,10 +46,10 @@ final class SimulationTest {
   @CsvSource({
     "1, f861a7bb1ca0d31b",
     "2, 0b4559f76456f904",
-    "3, 07f36740b752e884",
+    "3, 809a9c3ae85231ec",
     "4, cdf4672656eead2b",
     "5, 2a2757e405ed0e88",
-    "6, 9532cecba0a51466"
+    "6, aac52a7f8c87fbae"
   })
   void aSeedHasOneHistoryOnEveryMachine(long seed, String hash) {
     assertThat(String.format("%016x", SeedRun.of(seed).hash())).isEqualTo(hash);

@@ -64,6 +64,10 @@ public record CopyTracker(EngineContext ctx, MonitoredMaster master) {
   /** A replica can prove a loss that the master's own replies did not show. */
   private void compareWithRestart(DataNode replica) {
     DataNode node = master.node();
+    if (copies().isTracked()
+        && node.restartTracker.hasForkedLater(replica.address, replica.data())) {
+      copies().set(replica, CopyState.SPARED);
+    }
     if (master.current() != node
         || copies().stateOf(replica) == CopyState.SPARED
         || !master.topology.provesLoss(replica)) {
@@ -183,7 +187,8 @@ public record CopyTracker(EngineContext ctx, MonitoredMaster master) {
         hasHistory
             && master.node().offsets().offsetAt(info.receivedAt() - Timings.LAST_WRITES)
                 > info.offset();
-    return isLinked && !isLagging;
+    // A master lists a dead replica for a while, so its list alone makes no copy current.
+    return isLinked && !isLagging && (hasHistory || isCurrent(replica));
   }
 
   private Endpoint listedAs(DataNode replica) {

@@ -127,11 +127,14 @@ public record MasterDrain(EngineContext ctx, MonitoredMaster master) {
     boolean isLate = ctx.isDue(stage.since() + stepMillis());
     boolean isPaused = new WritePause(ctx, master).holdsSince(stage.since());
     boolean isProtected = new WritePause(ctx, master).protectsMaster(stage.reason());
-    // At the deadline, a forced failover stops waiting for the replica that it would prefer.
+    // At the deadline, a forced failover stops waiting for the replica that it would prefer. One
+    // that has skipped a command lacks writes at any offset.
     boolean mayGoOn =
         isLate
             && !stage.reason().mustCatchUp()
-            && (!isProtected || eligibleReplicas().anyMatch(r -> hasCaughtUp(r, stage)));
+            && (!isProtected
+                || eligibleReplicas()
+                    .anyMatch(r -> hasCaughtUp(r, stage) && !r.info().isIncomplete()));
     Optional<DataNode> target =
         new KeptNode(ctx, master).of(stage).or(new Assessor(ctx, master)::switchoverTarget);
     if (isPaused && (mayGoOn || target.filter(r -> hasCaughtUp(r, stage)).isPresent())) {

@@ -49,8 +49,8 @@ public record ReplicaReconfiguration(EngineContext ctx, MonitoredMaster master) 
         .filter(r -> r.role.reported == Role.REPLICA)
         .forEach(r -> trackProgress(stage, r));
     expire();
-    if (hasLostWrites(stage)) {
-      master.scheduleEvaluation(); // The new master needs a failover of its own.
+    if (hasLostWrites(stage) || stage.promoted().restartTracker.hasRestartedAsSuccessor()) {
+      master.scheduleEvaluation(); // The new master may need a failover of its own.
     } else if (timedOut) {
       master.observer.note(
           What.TIME_IS_UP, "", "the remaining replicas are reconfigured without waiting");

@@ -411,7 +411,7 @@ public final class DataNode {
     task.masterMoved();
     leftAlone = Optional.empty();
     roleRetry.reset();
-    restartTracker.reset();
+    restartTracker.masterMoved();
     scheduleInfo();
   }
 

@@ -103,7 +103,10 @@ record ProvenanceRules(DataNode master, Map<Endpoint, DataNode> replicas) {
   boolean provesLoss(DataNode replica) {
     RestartTracker restart = master.restartTracker;
     // A promotion forks the history too, and leaves the former master ahead.
-    boolean isFollower = replica.info().isReplica() && replica.followsMaster();
+    boolean isFollower =
+        replica.info().isReplica()
+            && replica.followsMaster()
+            && !replica.data().hasIdOf(master.data());
 
     return (isFollower && restart.isPastSnapshot(replica.address, replica.data()))
         || (restart.provesLoss(replica.address, replica.data(), master.data())

@@ -35,6 +35,7 @@ public final class RestartTracker {
   private long unchangedAt = EngineTime.NEVER;
 
   private long seenChanges;
+  private boolean isSuccessor;
 
   /** Whether it has taken writes for so long that they are more than its last ones. */
   private boolean hasLastingWrites;
@@ -119,6 +120,23 @@ public final class RestartTracker {
     isHeldBack = true;
   }
 
+  /** The node is not the configured master yet, because its failover has not ended. */
+  public void restartedAsSuccessor() {
+    isSuccessor = true;
+  }
+
+  public boolean hasRestartedAsSuccessor() {
+    return isSuccessor;
+  }
+
+  /** A restart from before the switch counts only if it followed this node's promotion. */
+  void masterMoved() {
+    if (!isSuccessor) {
+      reset();
+    }
+    isSuccessor = false;
+  }
+
   public void reset() {
     isHeldBack = false;
     witnesses = List.of();
@@ -147,12 +165,23 @@ public final class RestartTracker {
    * earlier INFO, which supervisors lack after a power cut.
    */
   boolean isPastSnapshot(Endpoint replica, NodeData data) {
-    return witnesses.contains(replica)
-        && data.hasKeys()
-        && start
-            .filter(own -> own.stats().load() == KeyStats.Load.DATA && own.inheritedOffset() > 0)
-            .filter(own -> data.continuesIn(own) && data.offset() > own.inheritedOffset())
-            .isPresent();
+    return snapshotSharedWith(replica, data).filter(offset -> data.offset() > offset).isPresent();
+  }
+
+  /** Whether a node was promoted with more data than the snapshot that the master has loaded. */
+  public boolean hasForkedLater(Endpoint node, NodeData data) {
+    return snapshotSharedWith(node, data)
+        .filter(offset -> data.inheritedOffset() > offset)
+        .isPresent();
+  }
+
+  /** The offset of the master's snapshot, if a witness has gone on from it without that master. */
+  private Optional<Long> snapshotSharedWith(Endpoint replica, NodeData data) {
+    return start
+        .filter(any -> witnesses.contains(replica) && data.hasKeys())
+        .filter(own -> own.stats().load() == KeyStats.Load.DATA && own.inheritedOffset() > 0)
+        .filter(own -> data.sharesIdWith(own) && !data.hasIdOf(own))
+        .map(NodeData::inheritedOffset);
   }
 
   private boolean hasMore(NodeData replica, NodeData master) {

@@ -21,12 +21,17 @@ record RestartDetection(EngineContext ctx, MonitoredMaster master) {
     // After this long in use, the master's new writes outweigh what it may have lost.
     boolean isInUse = known.isEmpty() || info.keys().orElse(0) > 0 || info.changes() > 0;
     boolean isSettled = info.isLongUp() && !info.isLoading() && isInUse;
-    if (node == master.node() && !isSettled) {
+    boolean isSuccessor =
+        node != master.node() && node == master.current() && !master.settings().isLossless();
+    if ((node == master.node() || isSuccessor) && !isSettled) {
       Map<Endpoint, NodeData> replicas = new LinkedHashMap<>();
       master.replicas().forEach(replica -> replicas.put(replica.address, replica.data()));
       // An INFO from its time as a replica says nothing: it may have been promoted since.
-      NodeData had = node.role.wasMaster ? node.data() : NodeData.UNKNOWN;
+      NodeData had = node.role.wasMaster || isSuccessor ? node.data() : NodeData.UNKNOWN;
       node.restartTracker.begin(had, info.changes(), replicas);
+      if (isSuccessor) {
+        node.restartTracker.restartedAsSuccessor();
+      }
       master.replicas().forEach(DataNode::scheduleInfo);
     }
     if (known.isEmpty()) {
