@@ -243,15 +243,19 @@ final class MembershipTest extends ManagedGroupFixture {
     a.line("CONFIG SET repl-diskless-sync-delay 3600");
     ReplicationTestNode d = group.start().follow(a);
     until(() -> a.number("connected_slaves") == 3);
+    long syncs = a.number("sync_full");
 
     d.line("CONFIG SET sync-replicas 0");
+    until(() -> a.number("sync_full") > syncs && a.number("connected_slaves") == 3);
     a.line("CONFIG SET repl-diskless-sync-delay 0");
 
     d.caughtUpWith(a);
     assertConfirms(a);
     d.caughtUpWith(a);
     assertThat(d.line("CONFIG GET sync-replicas")).endsWith("\r\n0\r\n");
-    assertThat(a.number("sync_full")).as("the link with its member id is closed").isEqualTo(4);
+    assertThat(a.number("sync_full"))
+        .as("the link with its member id is closed")
+        .isEqualTo(syncs + 1);
   }
 
   @Test
