@@ -219,6 +219,37 @@ final class BetterCopyTest extends StockScenario {
   }
 
   @Test
+  void aSupervisorThatMissedAFailoverErasesNothingOnItsOwn() {
+    startWithAppendOnlyFiles(2);
+    world.data(2).setPriority(1);
+    cutPowerLongAfter(world.data(1), world.supervisor(1));
+
+    List.of(world.data(1), world.supervisor(1), world.data(3)).forEach(SimulatedHost::restart);
+    world.run(240_000);
+
+    assertThat(world.data(3).data().contains(lateWrite)).isTrue();
+  }
+
+  @Test
+  void anUnrelatedServerThatTakesOverErasesNoCopy() {
+    SimulatedDataServer master = start(1, SETTINGS.withMaxFailoverDelayMillis(0));
+    master.isAppendOnly = true;
+    lateWrite = world.writes() - 5;
+    world.supervisors().forEach(SimulatedHost::kill);
+    world.data(2).kill();
+    world.data(2).giveAddressAway(false);
+    world.supervisors().forEach(SimulatedHost::restart);
+    world.run(1_000);
+    master.kill();
+    awaitMaster(world.data(2), WAIT_MILLIS);
+
+    master.restart();
+    world.run(30_000);
+
+    assertIsSpared(master);
+  }
+
+  @Test
   void aMasterThatWasPartitionedWithASupervisorRejoins() {
     SimulatedDataServer master = start(2, SETTINGS);
     List<SimulatedHost> minority = List.of(master, world.supervisor(1));

@@ -58,6 +58,18 @@ public record CopyQueries(EngineContext ctx, MonitoredMaster master) {
         && master.awaitsPeer(peer -> peer.copies.hasAnswered());
   }
 
+  /**
+   * Whether the record of the copies may justify erasing one. A supervisor that has restarted may
+   * have missed a failover, until it has heard a majority, voted, or followed a changed line.
+   */
+  boolean isRecordReliable() {
+    return !awaitsReports()
+        && (master.protocol().hasRanks()
+            || master.votedAt != EngineTime.NEVER
+            || master.isMovedByLine()
+            || master.hasMajority(peer -> peer.lastHelloAt != EngineTime.NEVER));
+  }
+
   /** Answers a peer's request. */
   public void answer(long requestId) {
     CopyReport own =

@@ -40,8 +40,8 @@ public record RoleCommands(EngineContext ctx, MonitoredMaster master) {
     }
     return follows(node, target)
         || (verdict(node, target) instanceof EraseGate.Permit permit
-            && !(permit == EraseGate.Permit.LAST_WRITES
-                && new CopyQueries(ctx, master).awaitsReports()));
+            && (permit != EraseGate.Permit.LAST_WRITES
+                || new CopyQueries(ctx, master).isRecordReliable()));
   }
 
   /**

@@ -116,6 +116,7 @@ public record Takeover(EngineContext ctx, MonitoredMaster master) {
   /** The writes that a replica has skipped are safe only while another current one has them. */
   private boolean isComplete(DataNode node) {
     return copies().wasCurrent(node)
+        && !master.topology.isUnrelated(node)
         && !hasGoneOnWithLess()
         && (!node.info().isIncomplete()
             || master.replicas().stream()
