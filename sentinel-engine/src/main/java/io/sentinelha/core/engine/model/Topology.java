@@ -293,7 +293,7 @@ public final class Topology {
     }
     provenance.compareWithMaster(node);
     learnAlias(node, before);
-    // Whoever demotes a node has given up its data, which may even be another application's.
+    // A demotion discards a node's data, which may even be another application's.
     // LateCopyTest.aDemotedNodeProvesNoLoss
     boolean isDemoted = !before.isReplica() && before.runId().equals(info.runId());
     if ((isDemoted && info.isReplica() && node.followsMaster())
