@@ -14,6 +14,9 @@ public enum OperatorStep {
   MEMORY_LIMIT,
   /** No replica was promoted until the operator sent SENTINEL FAILOVER. */
   FORCED_FAILOVER,
+  /** The supervisors' files named different masters before the first failover. */
+  DIFFERENT_LINES,
+
   /** The group took no writes until the operator brought a missing server back. */
   MISSING_SERVER
 }

@@ -2,7 +2,10 @@ package io.sentinelha.core.sim.run;
 
 import static io.sentinelha.core.sim.SimulationRun.MASTER;
 
+import io.sentinelha.core.config.StateChanges;
+import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.LineChange;
 import io.sentinelha.core.sim.InvariantViolation;
 import io.sentinelha.core.sim.SimulatedDataServer;
 import io.sentinelha.core.sim.SimulatedHost;
@@ -158,8 +161,32 @@ public final class CopyRun {
     return convergence.divergence().isEmpty();
   }
 
+  /** The remedy of {@code disagreement}. Only an election could end one, and there was none. */
+  private boolean correctLines() {
+    boolean isCorrected = false;
+    for (SimulatedSupervisor supervisor : world.supervisors()) {
+      Optional<Endpoint> followed =
+          supervisor.addressOf(MASTER).flatMap(world::server).flatMap(node -> node.follows());
+      long naming =
+          world.supervisors().stream().filter(s -> s.addressOf(MASTER).equals(followed)).count();
+      if (followed.isPresent()
+          && 2 * naming > world.members().size()
+          && supervisor.isRunning()
+          && supervisor.persistedState(MASTER).configEpoch() == 0) {
+        LineChange line = new LineChange(LineChange.Stage.OPEN, followed.get());
+        supervisor.kill();
+        supervisor.restartWith(StateChanges.changeLine(supervisor.disk(), MASTER, line));
+        isCorrected = true;
+      }
+    }
+    return isCorrected;
+  }
+
   /** Does what {@code status} asks for if the group has no master, or one that is out of memory. */
   private Optional<OperatorStep> endOutage() {
+    if (correctLines()) {
+      return Optional.of(OperatorStep.DIFFERENT_LINES);
+    }
     SimulatedSupervisor asked =
         world.supervisors().stream().filter(SimulatedHost::isRunning).findFirst().orElseThrow();
     Optional<SimulatedDataServer> master =
