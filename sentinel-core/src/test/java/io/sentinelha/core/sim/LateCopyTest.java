@@ -95,6 +95,31 @@ final class LateCopyTest extends StockScenario {
     assertThat(world.data(3).data().contains(write)).isTrue();
   }
 
+  @Test
+  void aReplicaThatFollowedAnUnseenRestartErasesNoOtherCopy() {
+    SimulatedDataServer master = start(2, SETTINGS.withDownAfterMillis(5_000));
+    SimulatedDataServer complete = world.data(2);
+    world.network.cut(master, world.data(3));
+    world.run(200);
+    Dataset snapshot = master.data().copy();
+    world.run(1_000);
+    int write = world.writes() - 3;
+    world.isolate(master);
+    master.kill();
+    master.replaceFile(snapshot);
+
+    master.restart(StartupData.OLD);
+    world.network.restore(master, world.data(3));
+    world.run(2_500);
+    master.addKeys(3);
+    world.run(200);
+    master.kill();
+    awaitMaster(world.data(3), 2 * DELAY_MILLIS);
+    world.run(DELAY_MILLIS);
+
+    assertThat(complete.data().contains(write)).isTrue();
+  }
+
   private static boolean follows(SimulatedDataServer replica, SimulatedDataServer master) {
     return replica.follows().equals(Optional.of(master.address));
   }

@@ -45,7 +45,8 @@ public record CopyTracker(EngineContext ctx, MonitoredMaster master) {
         hasRestarted
             || (earlier.isEmpty() && node != master.node() && node.info().wasNeverSynced());
     boolean isEmptied = node.info().isReplica() && node.data().wasEmptied();
-    if (((isNew && hasLess(node.data(), before.data())) || isEmptied) && isCurrent(node)) {
+    if (isCurrent(node)
+        && ((isNew && hasLess(node.data(), before.data())) || isEmptied || hasLeftEarly(node))) {
       copies().set(node, CopyState.COVERED);
     }
     boolean isYoung =
@@ -98,6 +99,20 @@ public record CopyTracker(EngineContext ctx, MonitoredMaster master) {
         && (state == CopyState.SPARED || (state == CopyState.UNKNOWN && copies().isTracked()))) {
       copies().set(node, CopyState.COVERED);
     }
+  }
+
+  /**
+   * Whether a replica has left the history of a current one before its end. It has then followed a
+   * master that restarted from an old snapshot, which this supervisor may not have seen.
+   */
+  private boolean hasLeftEarly(DataNode node) {
+    NodeData data = node.data();
+    return master.isDown()
+        && node.info().isReplica()
+        && master.replicas().stream()
+            .filter(other -> isCurrent(other) && other.info().isReplica())
+            .map(DataNode::data)
+            .anyMatch(other -> other.continuesIn(data) && other.offset() > data.inheritedOffset());
   }
 
   /** Whether a restarted node may lack data that it had before. */
