@@ -1,13 +1,8 @@
 package io.sentinelha.core.engine.failover;
 
-import io.sentinelha.core.engine.EventName;
-import io.sentinelha.core.engine.Guard;
-import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MonitoredMaster;
-import io.sentinelha.core.engine.model.NodeSnapshot;
-import java.util.Optional;
 
 /**
  * Takes the role from a master that has restarted with less data than a replica, while a pause or a
@@ -29,11 +24,7 @@ public record OutdatedMaster(EngineContext ctx, MonitoredMaster master) {
     if (node.isFenced()) {
       node.restartTracker.heldBack();
     } else if (mustBeHeldBack(node) && mayCommand(node)) {
-      node.task.replicaOfTarget = Optional.empty();
-      node.send(new LinkRequest.ChangeRole(Optional.of(NodeSnapshot.NO_MASTER), Guard.OFF, true));
-      node.requestInfo();
-      node.roleRetry.sent(ctx.now);
-      master.events.publish(EventName.FENCE, node);
+      new RoleCommands(ctx, master).detach(node);
     }
   }
 

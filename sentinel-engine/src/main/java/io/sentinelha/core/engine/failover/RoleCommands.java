@@ -52,12 +52,17 @@ public record RoleCommands(EngineContext ctx, MonitoredMaster master) {
     if (isExposed(node, master.current())
         && node.link.canSend(1)
         && node.roleRetry.isDue(ctx.now)) {
-      node.task.replicaOfTarget = Optional.empty();
-      node.send(new LinkRequest.ChangeRole(Optional.of(NodeSnapshot.NO_MASTER), Guard.OFF, true));
-      node.requestInfo();
-      node.roleRetry.sent(ctx.now);
-      master.events.publish(EventName.FENCE, node);
+      detach(node);
     }
+  }
+
+  /** Leaves a node without a role: it keeps its data, takes no writes, and copies no server. */
+  void detach(DataNode node) {
+    node.task.replicaOfTarget = Optional.empty();
+    node.send(new LinkRequest.ChangeRole(Optional.of(NodeSnapshot.NO_MASTER), Guard.OFF, true));
+    node.requestInfo();
+    node.roleRetry.sent(ctx.now);
+    master.events.publish(EventName.FENCE, node);
   }
 
   private boolean isExposed(DataNode node, DataNode target) {
