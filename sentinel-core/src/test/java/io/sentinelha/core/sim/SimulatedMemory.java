@@ -45,7 +45,7 @@ public final class SimulatedMemory {
     return maxKeys;
   }
 
-  boolean mustEvict(long keys) {
+  public boolean mustEvict(long keys) {
     return evicts && keys > maxKeys;
   }
 

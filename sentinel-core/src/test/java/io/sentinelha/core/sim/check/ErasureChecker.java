@@ -23,8 +23,8 @@ import java.util.function.Consumer;
 /**
  * Checks that no step erases acknowledged writes that a server still had. A step is a full sync
  * that takes a write from the last live server that has it, or an eviction by a promoted replica
- * whose limit is below both the data that it took over and the first master's limit. The checker
- * reads the servers' data, the processes and the network, and none of the engine's state.
+ * whose limit is below the data that it took over, unless its master evicted too. The checker reads
+ * the servers' data, the processes and the network, and none of the engine's state.
  *
  * <p>A step may erase writes on an operator's word, and it may erase a replaced master's last
  * writes. A write is not one of the last if:
@@ -111,7 +111,6 @@ public final class ErasureChecker implements SimulationObserver {
   private final Map<String, MasterSuccession> successions = new HashMap<>();
   private final Map<String, Long> configEpochs = new HashMap<>();
   private final Map<String, Long> watchedSince = new HashMap<>();
-  private final Map<String, Long> firstMemoryLimits = new HashMap<>();
   private final Map<SimulatedDataServer, NodeHistory> histories = new HashMap<>();
 
   /** By supervisor: when its last tilt ended, or {@link Reachability#NEVER} during one. */
@@ -130,7 +129,6 @@ public final class ErasureChecker implements SimulationObserver {
     for (String group : world.groups()) {
       SimulatedDataServer first = world.dataOf(group).getFirst();
       successions.put(group, new MasterSuccession(first));
-      firstMemoryLimits.put(group, first.memory.maxKeys());
     }
     sample();
   }
@@ -263,9 +261,13 @@ public final class ErasureChecker implements SimulationObserver {
   @Override
   public void promoted(SimulatedDataServer node) {
     if (node.isPromotedByHand()) {
+      // It evicts before any supervisor can act.
       historyOf(node).keysAtTakeover = 0;
     } else {
+      // A master that would evict this data itself is a full cache, which fails over as usual.
+      boolean isFull = successionOf(node).master().memory.mustEvict(node.data().keys());
       takeOver(node);
+      historyOf(node).keysAtTakeover = isFull ? 0 : node.data().keys();
     }
   }
 
@@ -289,8 +291,7 @@ public final class ErasureChecker implements SimulationObserver {
     if (succession.master() != node) {
       succession.takeOver(node, history.passedOver);
       succession.giveUp(history.missingFromFile);
-      // A server that an operator has promoted evicts before any supervisor can act.
-      history.keysAtTakeover = node.isPromotedByHand() ? 0 : node.data().keys();
+      history.keysAtTakeover = 0;
       watchedSince.remove(node.group);
     }
     history.passedOver = new BitSet();
@@ -379,9 +380,7 @@ public final class ErasureChecker implements SimulationObserver {
 
   @Override
   public void evicts(SimulatedDataServer node) {
-    long limit = node.memory.maxKeys();
-    if (historyOf(node).keysAtTakeover > limit
-        && limit < requireNonNull(firstMemoryLimits.get(node.group))) {
+    if (historyOf(node).keysAtTakeover > node.memory.maxKeys()) {
       violated(
           "%s evicts after its promotion: it has %d keys, and memory for %d"
               .formatted(node, node.data().keys(), node.memory.maxKeys()));
