@@ -120,6 +120,23 @@ final class LateCopyTest extends StockScenario {
     assertThat(complete.data().contains(write)).isTrue();
   }
 
+  @Test
+  void aReplicaThatHasWaitedLongStillReplacesAMasterWithLess() {
+    SimulatedDataServer master = startWithSyncDelay(1);
+    int write = world.writes() - 5;
+    world.supervisor(1).kill();
+    world.supervisor(2).kill();
+    master.kill();
+    world.run(60_000);
+
+    master.restart(StartupData.EMPTY);
+    world.run(1_000);
+    world.supervisor(2).restart();
+    world.run(2 * DELAY_MILLIS);
+
+    assertThat(world.servers()).allMatch(server -> server.data().contains(write));
+  }
+
   private static boolean follows(SimulatedDataServer replica, SimulatedDataServer master) {
     return replica.follows().equals(Optional.of(master.address));
   }

@@ -102,7 +102,7 @@ public record Assessor(EngineContext ctx, MonitoredMaster master) {
         ctx.now,
         occasion(master.activeFailover().filter(Failover.Active::forced).isPresent()),
         current,
-        excusedMillis(),
+        excusedMillis(hasLostData),
         replicas,
         master.settings(),
         ctx.tuning.of(TunablePeriod.PING_PERIOD),
@@ -116,9 +116,12 @@ public record Assessor(EngineContext ctx, MonitoredMaster master) {
         ReplicaSummary.of(replicas, groupData, byRank));
   }
 
-  /** While a standby's source is down, so are all replication links of the standby. */
-  private long excusedMillis() {
-    return master.mode.followsSource()
+  /**
+   * While a standby's source is down, so are all replication links of the standby. And a replica
+   * with more data than a restarted master is better than that master, however long it has waited.
+   */
+  private long excusedMillis(boolean hasLostData) {
+    return master.mode.followsSource() || hasLostData
         ? Long.MAX_VALUE / 2
         : master.guard().refusal.excusedMillis(master.settings(), ctx.now);
   }
