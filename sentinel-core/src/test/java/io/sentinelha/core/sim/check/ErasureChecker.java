@@ -3,6 +3,7 @@ package io.sentinelha.core.sim.check;
 import static java.util.Objects.requireNonNull;
 
 import io.sentinelha.core.engine.DurableState;
+import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.sim.Dataset;
@@ -99,6 +100,7 @@ public final class ErasureChecker implements SimulationObserver {
     long keysAtTakeover;
     long acceptedAt = Long.MIN_VALUE;
     long replacedAt = Long.MIN_VALUE;
+    long orderedAt = Long.MIN_VALUE;
     long repointedAt = Long.MIN_VALUE;
     boolean isRepointedByOperator;
   }
@@ -300,8 +302,15 @@ public final class ErasureChecker implements SimulationObserver {
   // Steps that erase.
 
   @Override
+  public void roleChangeSent(
+      SimulatedSentinel who, SimulatedDataServer node, LinkRequest.ChangeRole command) {
+    historyOf(node).orderedAt = world.scheduler.now();
+  }
+
+  @Override
   public void repointed(SimulatedDataServer node, boolean isByOperator) {
-    historyOf(node).repointedAt = world.scheduler.now();
+    // A server that hangs carries a command out long after it was sent.
+    historyOf(node).repointedAt = isByOperator ? world.scheduler.now() : historyOf(node).orderedAt;
     historyOf(node).isRepointedByOperator = isByOperator;
   }
 
