@@ -250,6 +250,27 @@ final class BetterCopyTest extends StockScenario {
   }
 
   @Test
+  void aFailoverThatIsForcedRightAfterAStartUsesThePeersRecord() {
+    start(2, SETTINGS.withDownAfterMillis(5_000));
+    world.servers().forEach(server -> server.isAppendOnly = true);
+    world.data(3).setPriority(0);
+    world.data(2).kill();
+    world.supervisor(1).kill();
+    world.run(30_000);
+    lateWrite = world.writes() - 1;
+    world.run(10_000);
+    world.data(1).kill();
+    world.data(2).restart();
+    world.supervisor(1).restart();
+    world.run(1_000);
+
+    force();
+    world.run(30_000);
+
+    assertIsSpared(world.data(3));
+  }
+
+  @Test
   void aMasterThatWasPartitionedWithASupervisorRejoins() {
     SimulatedDataServer master = start(2, SETTINGS);
     List<SimulatedHost> minority = List.of(master, world.supervisor(1));

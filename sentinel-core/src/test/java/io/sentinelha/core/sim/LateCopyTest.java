@@ -137,6 +137,25 @@ final class LateCopyTest extends StockScenario {
     assertThat(world.servers()).allMatch(server -> server.data().contains(write));
   }
 
+  /** The replica's link still looks up when the supervisors first see the restarted master. */
+  @Test
+  void aReplicaIsWatchedUntilItHasCopiedTheRestartedMaster() {
+    SimulatedDataServer master = startWithSyncDelay(1);
+    SimulatedDataServer replica = world.data(2);
+    int write = world.writes() - 5;
+    world.network.cut(master, replica);
+    world.supervisors().forEach(SimulatedHost::kill);
+    master.powerOff();
+    master.restart(StartupData.EMPTY);
+    world.supervisors().forEach(SimulatedHost::restart);
+    world.run(1_500);
+
+    world.network.restore(master, replica);
+    world.run(DELAY_MILLIS);
+
+    assertThat(replica.data().contains(write)).isTrue();
+  }
+
   private static boolean follows(SimulatedDataServer replica, SimulatedDataServer master) {
     return replica.follows().equals(Optional.of(master.address));
   }

@@ -2,6 +2,7 @@ package io.sentinelha.core.engine.model;
 
 import io.sentinelha.core.engine.CopyState;
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.context.EngineTime;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -36,18 +37,21 @@ public record GroupCopies(MonitoredMaster master) {
 
   /**
    * Whether a node was in sync until the outage. A peer that still reaches the master has watched
-   * it for longer than the majority, so it has no say.
+   * it for longer than the majority, so it has no say, unless this supervisor has only its saved
+   * record.
    */
   public boolean wasCurrent(DataNode node) {
     boolean isKnown = stateOf(node) == CopyState.CURRENT;
     if (!isKnown && stateOf(node) != CopyState.UNKNOWN) {
       return false;
     }
+    boolean isFromFile = master.node().info().receivedAt() == EngineTime.NEVER;
     for (PeerState peer : master.peerStates()) {
       CopyState theirs = reportedBy(peer, node);
       if (theirs == CopyState.CURRENT) {
         isKnown = true;
-      } else if (theirs != CopyState.UNKNOWN && master.isDown() && peer.reportedDown()) {
+      } else if (theirs != CopyState.UNKNOWN
+          && (isFromFile || (master.isDown() && peer.reportedDown()))) {
         return false;
       }
     }

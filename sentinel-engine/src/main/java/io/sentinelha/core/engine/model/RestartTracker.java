@@ -147,6 +147,10 @@ public final class RestartTracker {
     return start.filter(NodeData::hasKeys).isPresent();
   }
 
+  public List<Endpoint> witnesses() {
+    return witnesses;
+  }
+
   /** The master's data before the restart. */
   public NodeData before() {
     return before;

@@ -2,6 +2,7 @@ package io.sentinelha.core.engine.watch;
 
 import static io.sentinelha.core.engine.SyncDelaySettings.DISKLESS_ON;
 
+import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.NodeInfo;
@@ -28,8 +29,14 @@ import java.util.List;
  */
 public record FullSyncDelay(EngineContext ctx, MonitoredMaster master) {
 
-  /** Polls the master's INFO, which lists the replicas that wait for a full sync. */
+  /**
+   * Polls the replicas that may still show what a restarted master has lost, and that master's
+   * INFO, which lists those that wait for a full sync.
+   */
   public void run() {
+    for (Endpoint witness : master.node().restartTracker.witnesses()) {
+      master.replica(witness).ifPresent(replica -> replica.pollInfo(Timings.WATCH_POLL));
+    }
     if (isBeingReplacedForItsData()) {
       master.node().pollInfo(Timings.WATCH_POLL);
     }
