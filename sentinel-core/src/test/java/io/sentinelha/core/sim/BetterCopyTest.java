@@ -271,6 +271,23 @@ final class BetterCopyTest extends StockScenario {
   }
 
   @Test
+  void aSavedRecordDoesNotVouchForAnotherServerAtThatAddress() {
+    SimulatedDataServer master = start(2, SETTINGS);
+    lateWrite = world.writes() - 5;
+    world.supervisors().forEach(SimulatedHost::kill);
+    world.data(2).kill();
+    world.data(2).giveAddressAway(true);
+    master.kill();
+    world.run(60_000);
+
+    world.supervisors().forEach(SimulatedHost::restart);
+    awaitMaster(world.data(2), WAIT_MILLIS);
+    world.run(30_000);
+
+    assertIsSpared(world.data(3));
+  }
+
+  @Test
   void aMasterThatWasPartitionedWithASupervisorRejoins() {
     SimulatedDataServer master = start(2, SETTINGS);
     List<SimulatedHost> minority = List.of(master, world.supervisor(1));

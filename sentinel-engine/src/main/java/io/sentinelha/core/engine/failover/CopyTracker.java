@@ -42,8 +42,7 @@ public record CopyTracker(EngineContext ctx, MonitoredMaster master) {
     String earlier = node.copy.processSeen(node.info().runId());
     boolean hasRestarted = !earlier.isEmpty() && !earlier.equals(node.info().runId());
     boolean isNew =
-        hasRestarted
-            || (earlier.isEmpty() && node != master.node() && node.info().wasNeverSynced());
+        hasRestarted || (earlier.isEmpty() && node != master.node() && neverReplicated(node));
     boolean isEmptied = node.info().isReplica() && node.data().wasEmptied();
     if (isCurrent(node)
         && ((isNew && hasLess(node.data(), before.data())) || isEmptied || hasLeftEarly(node))) {
@@ -99,6 +98,13 @@ public record CopyTracker(EngineContext ctx, MonitoredMaster master) {
         && (state == CopyState.SPARED || (state == CopyState.UNKNOWN && copies().isTracked()))) {
       copies().set(node, CopyState.COVERED);
     }
+  }
+
+  /** Whether this process is neither a replica that has synchronized, nor was promoted from one. */
+  private static boolean neverReplicated(DataNode node) {
+    return node.info().isReplica()
+        ? node.info().wasNeverSynced()
+        : node.data().inheritedOffset() <= 0;
   }
 
   /**
