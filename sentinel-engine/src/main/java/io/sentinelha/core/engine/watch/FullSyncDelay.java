@@ -34,6 +34,9 @@ public record FullSyncDelay(EngineContext ctx, MonitoredMaster master) {
    * INFO, which lists those that wait for a full sync.
    */
   public void run() {
+    if (master.settings().isLossless()) {
+      return; // Its servers restart without a role, and so serve no full sync.
+    }
     for (Endpoint witness : master.node().restartTracker.witnesses()) {
       master.replica(witness).ifPresent(replica -> replica.pollInfo(Timings.WATCH_POLL));
     }
