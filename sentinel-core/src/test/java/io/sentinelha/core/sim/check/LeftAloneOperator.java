@@ -43,6 +43,9 @@ public final class LeftAloneOperator {
     for (SimulatedSupervisor supervisor : world.supervisors()) {
       for (PrimaryView group : supervisor.view().primaries().values()) {
         for (Endpoint address : group.leftAlone().keySet()) {
+          if (world.server(address).isEmpty()) {
+            continue; // A replica of another application's server, which is not simulated.
+          }
           SimulatedDataServer node = world.server(address).orElseThrow();
           reported.add(node);
           long since = reportedSince.computeIfAbsent(node, any -> world.scheduler.now());

@@ -87,8 +87,8 @@ final class PrincipleMutationTest {
         mutation(
             "gate: a stale record is believed",
             "model.GroupCopies",
-            "&& master.isDown() && peer.reportedDown()",
-            "&& peer == null",
+            "&& (isFromFile || (master.isDown() && peer.reportedDown()))",
+            "&& isFromFile && peer == null",
             "BetterCopyTest.aStaleReplicaTakesOverButErasesNoCopyThatReturns",
             1),
         mutation(

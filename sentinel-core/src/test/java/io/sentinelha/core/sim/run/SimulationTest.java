@@ -44,12 +44,12 @@ final class SimulationTest {
   /** The hashes are the same on every JDK. They change when the protocol or the models change. */
   @ParameterizedTest
   @CsvSource({
-    "1, f861a7bb1ca0d31b",
+    "1, 76f5593b961ad1b1",
     "2, 0b4559f76456f904",
     "3, 809a9c3ae85231ec",
-    "4, cdf4672656eead2b",
-    "5, 2a2757e405ed0e88",
-    "6, aac52a7f8c87fbae"
+    "4, 9502ffbe7c33404e",
+    "5, b0250390cc50a0dd",
+    "6, ded27603db132df8"
   })
   void aSeedHasOneHistoryOnEveryMachine(long seed, String hash) {
     assertThat(String.format("%016x", SeedRun.of(seed).hash())).isEqualTo(hash);
