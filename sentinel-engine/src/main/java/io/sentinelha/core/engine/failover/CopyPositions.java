@@ -23,7 +23,9 @@ final class CopyPositions {
     // The master of a history has all of it, although its last INFO may show a lower offset.
     boolean isContained =
         (data.hasIdOf(target.data()) && !target.info().isReplica())
-            || target.data().progressIn(data).orElse(-1) >= data.offset();
+            || target.data().progressIn(data).orElse(-1) >= data.offset()
+            // The two may have parted before their history had any write.
+            || (data.continuesIn(target.data()) && data.offset() == 0);
     return isContained ? Position.CONTAINED : Position.NOT_CONTAINED;
   }
 }
