@@ -4,6 +4,7 @@ import static io.sentinelha.core.sim.SimulationRun.MASTER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.engine.LeftAlone;
+import io.sentinelha.core.engine.WriteSafety;
 import io.sentinelha.core.sim.SimulatedDataServer.StartupData;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -285,6 +286,29 @@ final class BetterCopyTest extends StockScenario {
     world.run(30_000);
 
     assertIsSpared(world.data(3));
+  }
+
+  /** The moments cover each order of the master's and the replica's INFO replies. */
+  @Test
+  void aMasterThatIsReplacedRightAfterAFullSyncRejoins() {
+    for (int moment = 0; moment < 1_000; moment += 200) {
+      SimulatedDataServer master =
+          start(1, SETTINGS.withFailsOverAtOnce(true).withWriteSafety(WriteSafety.GUARDED));
+      SimulatedDataServer replica = world.data(2);
+      replica.kill();
+      master.syncDelayMillis = 5_000;
+      replica.streamDelayMillis = 2_000;
+      world.run(3_000 + moment);
+      replica.restart(StartupData.EMPTY);
+      world.runUntil("the replica has synchronized", replica::isLinked, 20_000);
+      master.addKeys(3);
+      world.run(moment);
+
+      force();
+      awaitMaster(replica, WAIT_MILLIS);
+
+      world.runUntil("the former master replicates", master::isLinked, 30_000);
+    }
   }
 
   @Test

@@ -6,6 +6,7 @@ import io.sentinelha.core.engine.KeyStats;
 import io.sentinelha.core.engine.NodeData;
 import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.context.EngineContext;
+import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.GroupCopies;
 import io.sentinelha.core.engine.model.LastInfo;
@@ -54,7 +55,7 @@ public record CopyTracker(EngineContext ctx, MonitoredMaster master) {
       startReported(node);
     }
     if (node != master.current()) {
-      replicaReported(node);
+      replicaReported(node, before);
     } else if (master.isIdle() && node.countsAsMaster()) {
       masterReported(node);
     }
@@ -135,14 +136,20 @@ public record CopyTracker(EngineContext ctx, MonitoredMaster master) {
     return !had.isEmpty() && !(hasLoadedLog && data.hasKeys());
   }
 
-  private void replicaReported(DataNode replica) {
+  private void replicaReported(DataNode replica, LastInfo before) {
     DataNode current = master.current();
     CopyState state = copies().stateOf(replica);
+    // After a full sync, Redis holds the stream back for up to a second.
+    boolean hasJustSynced =
+        before.receivedAt() != EngineTime.NEVER
+            && !before.isLinked()
+            && replica.info().isLinked()
+            && !isLagging(replica);
     boolean hasCaughtUp =
         replica.info().isReplica()
             && !current.info().isReplica()
             && replica.data().hasIdOf(current.data())
-            && replica.data().offset() >= current.data().offset();
+            && (replica.data().offset() >= current.data().offset() || hasJustSynced);
     if (hasCaughtUp && copies().isTracked()) {
       inSync(replica);
     } else if ((state == CopyState.SPARED
@@ -204,12 +211,15 @@ public record CopyTracker(EngineContext ctx, MonitoredMaster master) {
         listing.attached.contains(listedAs(replica))
             ? !listing.stalled.contains(listedAs(replica))
             : hasHistory && info.isLinked() && replica.isReachable() && !replica.followsMaster();
-    boolean isLagging =
-        hasHistory
-            && master.node().offsets().offsetAt(info.receivedAt() - Timings.LAST_WRITES)
-                > info.offset();
     // A master lists a dead replica for a while, so its list alone makes no copy current.
-    return isLinked && !isLagging && (hasHistory || isCurrent(replica));
+    return isLinked && (hasHistory ? !isLagging(replica) : isCurrent(replica));
+  }
+
+  /** Whether a replica in the master's history lacks more than the last writes. */
+  private boolean isLagging(DataNode replica) {
+    LastInfo info = replica.info();
+    return master.current().offsets().offsetAt(info.receivedAt() - Timings.LAST_WRITES)
+        > info.offset();
   }
 
   private Endpoint listedAs(DataNode replica) {
