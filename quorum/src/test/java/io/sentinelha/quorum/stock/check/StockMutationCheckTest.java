@@ -2,12 +2,14 @@ package io.sentinelha.quorum.stock.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.testkit.Computes;
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The removals that show within a second or two. {@link LargeStockBounds} has all. */
+@Computes
 final class StockMutationCheckTest {
 
   @ParameterizedTest

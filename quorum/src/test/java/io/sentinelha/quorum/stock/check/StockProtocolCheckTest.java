@@ -7,11 +7,13 @@ import static io.sentinelha.quorum.stock.check.Fault.WRITE;
 import static io.sentinelha.quorum.stock.check.StockBounds.group;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.testkit.Computes;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The quick form of the check. */
+@Computes
 final class StockProtocolCheckTest {
 
   static List<StockBounds> bounds() {

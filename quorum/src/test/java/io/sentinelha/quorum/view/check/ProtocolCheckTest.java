@@ -19,6 +19,7 @@ import static io.sentinelha.quorum.view.check.Bounds.group;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import io.sentinelha.testkit.Computes;
 import io.sentinelha.testkit.Slow;
 import java.nio.file.Path;
 import java.util.stream.Stream;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The bounds that CI checks. {@link LargeBounds} has those that take minutes. */
+@Computes
 final class ProtocolCheckTest {
 
   static Stream<Arguments> bounds() {

@@ -3,6 +3,7 @@ package io.sentinelha.core.sim.mutation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import io.sentinelha.testkit.Computes;
 import io.sentinelha.testkit.Slow;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -10,6 +11,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Breaks each principle of a failover or a standby, and checks that its scripted test fails. */
+@Computes
 final class PrincipleMutationTest {
 
   private static final String FORGED = "forgedHellosChangeNothingUnderRandomFaults";

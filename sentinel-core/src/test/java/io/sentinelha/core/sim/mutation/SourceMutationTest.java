@@ -3,6 +3,7 @@ package io.sentinelha.core.sim.mutation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import io.sentinelha.testkit.Computes;
 import io.sentinelha.testkit.Slow;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.Test;
  * Checks that the simulation detects every mutation. A mutation that no longer matches its source
  * fails the test.
  */
+@Computes
 final class SourceMutationTest {
 
   /** Seeds from "make mutations" that are tried first. One that is outdated only costs time. */

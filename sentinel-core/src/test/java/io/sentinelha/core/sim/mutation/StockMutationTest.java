@@ -3,6 +3,7 @@ package io.sentinelha.core.sim.mutation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import io.sentinelha.testkit.Computes;
 import io.sentinelha.testkit.Slow;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -10,6 +11,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Removes each part of the rule for lossless stock servers, and checks that its scenario fails. */
+@Computes
 final class StockMutationTest {
 
   private static Arguments mutation(
