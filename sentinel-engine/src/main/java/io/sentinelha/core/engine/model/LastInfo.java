@@ -73,6 +73,8 @@ public record LastInfo(
     NONE,
     /** The replica reported a sync, and the master's INFO has not confirmed or refuted it yet. */
     REQUESTED,
+    /** The master serves no sync. Valkey goes on reporting one while it repeats its request. */
+    REFUSED,
     /** The master listed the replica during the sync. */
     ACCEPTED
   }
@@ -191,13 +193,20 @@ public record LastInfo(
             || reply.linkUp().orElse(false)
             || !reply.history().equals(history);
     FullSync state = hasEnded ? FullSync.NONE : fullSync;
-    if (state == FullSync.REQUESTED && master.receivedAt >= receivedAt) {
-      // A master with another ID may have restarted, and forgotten a sync that it had accepted.
+    // A master with another ID may have restarted, and forgotten a sync that it had accepted.
+    boolean isUnconfirmed = state == FullSync.REQUESTED || state == FullSync.REFUSED;
+    if (isUnconfirmed && master.receivedAt >= receivedAt) {
       if (master.attached.contains(address)) {
         state = FullSync.ACCEPTED;
       } else if (master.history.map(History::id).equals(history.map(History::id))) {
+        // The master may list a replica under another address.
+        state = master.synchronizing.isEmpty() ? FullSync.REFUSED : FullSync.NONE;
+      } else if (state == FullSync.REFUSED) {
         state = FullSync.NONE;
       }
+    }
+    if (state == FullSync.REFUSED && (!reply.isSyncing() || reply.isLoading())) {
+      state = FullSync.NONE;
     }
     return state == FullSync.NONE && reply.isSyncing() ? FullSync.REQUESTED : state;
   }
@@ -209,7 +218,7 @@ public record LastInfo(
 
   /** Whether the replica began a full sync, and still has the data from before it. */
   public boolean inFullSync() {
-    return fullSync != FullSync.NONE;
+    return fullSync == FullSync.REQUESTED || fullSync == FullSync.ACCEPTED;
   }
 
   /** Whether the replica has not been linked to a master since it started. */

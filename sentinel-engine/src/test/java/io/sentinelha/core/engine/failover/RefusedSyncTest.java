@@ -28,6 +28,14 @@ final class RefusedSyncTest {
   }
 
   @Test
+  void anIsolatedMasterIsReplacedAlthoughItsReplicasKeepReportingTheSync() {
+    trio.advance(1_000, ThreeNodeFixture.LINKED, () -> masterReports(2, ""));
+    trio.advance(20_000, SYNCING, () -> masterReports(0, ""));
+
+    assertThat(trio.events()).contains("+master-isolated", "+selected-slave");
+  }
+
+  @Test
   void aMasterThatServesAFullSyncStays() {
     trio.advance(1_000, ThreeNodeFixture.LINKED, () -> masterReports(2, ""));
 
