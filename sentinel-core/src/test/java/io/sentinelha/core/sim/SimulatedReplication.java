@@ -32,6 +32,7 @@ final class SimulatedReplication {
   private static final class Follower {
     final int link;
     long ackAt;
+    boolean hasAcknowledged;
     long confirmed = -1;
 
     /** Whether the replica received this master's term in the handshake. */
@@ -534,6 +535,7 @@ final class SimulatedReplication {
     Follower follower = followers.get(replica);
     if (follower != null && follower.link == number) {
       follower.ackAt = now();
+      follower.hasAcknowledged = true;
     } else if (replica.replication().link == number) {
       // The replica is using a link that the master has dropped.
       world()
@@ -597,7 +599,9 @@ final class SimulatedReplication {
     int good = 0;
     for (Map.Entry<SimulatedDataServer, Follower> entry : followers.entrySet()) {
       // Redis counts a replica only once it is online.
+      boolean hasGivenUp = entry.getKey().isMaster() && !entry.getValue().hasAcknowledged;
       if (now() - entry.getValue().ackAt <= maxLag
+          && !hasGivenUp
           && !entry.getKey().replication().awaitsSnapshotOf(me)) {
         good++;
       }

@@ -327,7 +327,9 @@ public final class ErasureChecker implements SimulationObserver {
         successionOf(node).giveUp(history.missingFromFile);
       }
     }
-    history.hasForkedFromOldFile = why == Discard.OLD_FILE && node.isMaster();
+    // The fork is in the next snapshot too.
+    history.hasForkedFromOldFile =
+        why == Discard.OLD_FILE && (node.isMaster() || history.hasForkedFromOldFile);
     history.replacedAt = world.scheduler.now();
   }
 
