@@ -2,7 +2,6 @@ package io.sentinelha.core.config;
 
 import io.sentinelha.core.config.directives.Directive;
 import io.sentinelha.core.engine.AcceptedDifferences;
-import io.sentinelha.core.engine.CopyState;
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.DurableState.Peer;
 import io.sentinelha.core.engine.DurableState.Primary;
@@ -11,6 +10,7 @@ import io.sentinelha.core.engine.Guard;
 import io.sentinelha.core.engine.LineChange;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.Removal;
+import io.sentinelha.core.engine.SavedCopy;
 import io.sentinelha.core.engine.SavedRole;
 import io.sentinelha.core.engine.SettingOptions;
 import io.sentinelha.core.engine.StockMemory;
@@ -55,7 +55,7 @@ final class MasterDraft extends ConfigDraft {
   StockMemory stock = StockMemory.NONE;
 
   /** From the state file too. */
-  Map<Endpoint, CopyState> copies = Map.of();
+  Map<Endpoint, SavedCopy> copies = Map.of();
 
   /** From the state file, or from comparing it with the {@code monitor} line. */
   Optional<LineChange> lineChange = Optional.empty();

@@ -1,8 +1,8 @@
 package io.sentinelha.core.config;
 
-import io.sentinelha.core.engine.CopyState;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.LineChange;
+import io.sentinelha.core.engine.SavedCopy;
 import io.sentinelha.core.engine.SavedRole;
 import io.sentinelha.core.engine.StockMemory;
 import io.sentinelha.quorum.view.View;
@@ -39,7 +39,7 @@ record StateFileContent(
     Map<String, SavedRole> roles,
     Map<String, LineChange> lineChanges,
     Map<String, StockMemory> stock,
-    Map<String, Map<Endpoint, CopyState>> copies,
+    Map<String, Map<Endpoint, SavedCopy>> copies,
     Optional<String> requirePassHash) {
 
   static final StateFileContent EMPTY =

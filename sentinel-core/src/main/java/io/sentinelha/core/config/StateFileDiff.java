@@ -4,11 +4,11 @@ import io.sentinelha.core.config.StateFileContent.Replacement;
 import io.sentinelha.core.config.directives.Directive;
 import io.sentinelha.core.config.directives.Directive.Scope;
 import io.sentinelha.core.config.directives.Directives;
-import io.sentinelha.core.engine.CopyState;
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.DurableState.Primary;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.LineChange;
+import io.sentinelha.core.engine.SavedCopy;
 import io.sentinelha.core.engine.SavedRole;
 import io.sentinelha.core.engine.StockMemory;
 import io.sentinelha.quorum.view.View;
@@ -54,7 +54,7 @@ final class StateFileDiff {
     Map<String, SavedRole> roles = new LinkedHashMap<>();
     Map<String, LineChange> lineChanges = new LinkedHashMap<>();
     Map<String, StockMemory> stock = new LinkedHashMap<>();
-    Map<String, Map<Endpoint, CopyState>> copies = new LinkedHashMap<>();
+    Map<String, Map<Endpoint, SavedCopy>> copies = new LinkedHashMap<>();
     for (Primary master : wanted.primaries()) {
       Optional<Primary> existing = Optional.ofNullable(writtenMasters.remove(master.name()));
       if (!master.view().equals(existing.flatMap(Primary::view))) {

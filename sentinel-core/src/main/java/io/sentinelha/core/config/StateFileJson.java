@@ -4,6 +4,7 @@ import io.sentinelha.core.config.StateFileContent.Replacement;
 import io.sentinelha.core.engine.CopyState;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.LineChange;
+import io.sentinelha.core.engine.SavedCopy;
 import io.sentinelha.core.engine.SavedRole;
 import io.sentinelha.core.engine.StockFields;
 import io.sentinelha.core.engine.StockMarks;
@@ -83,14 +84,24 @@ final class StateFileJson {
     ObjectNode copies = MAPPER.createObjectNode();
     stateFile
         .copies()
-        .forEach((master, states) -> {
+        .forEach((master, saved) -> {
           ObjectNode nodes = copies.putObject(master);
-          states.forEach((node, state) -> nodes.put(node.toString(), state.wireName()));
+          saved.forEach((node, copy) -> writeCopy(nodes.putObject(node.toString()), copy));
         });
     putUnlessEmpty(root, "copies", copies);
     stateFile.requirePassHash().ifPresent(hash -> root.put(REQUIREPASS_HASH, hash));
     String text = MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(root);
     return (text + "\n").getBytes(StandardCharsets.UTF_8);
+  }
+
+  private static void writeCopy(ObjectNode node, SavedCopy copy) {
+    node.put("state", copy.state().wireName());
+    if (!copy.runId().isEmpty()) {
+      node.put("run-id", copy.runId());
+    }
+    if (!copy.replicationId().isEmpty()) {
+      node.put("replication-id", copy.replicationId());
+    }
   }
 
   /**
@@ -196,21 +207,28 @@ final class StateFileJson {
       return stock;
     }
 
-    private Map<String, Map<Endpoint, CopyState>> copies(JsonNode masters) throws ConfigException {
-      Map<String, Map<Endpoint, CopyState>> copies = new LinkedHashMap<>();
+    private Map<String, Map<Endpoint, SavedCopy>> copies(JsonNode masters) throws ConfigException {
+      Map<String, Map<Endpoint, SavedCopy>> copies = new LinkedHashMap<>();
       for (Map.Entry<String, JsonNode> master : fieldsOf(masters, "copies")) {
-        Map<Endpoint, CopyState> states = new LinkedHashMap<>();
-        for (Map.Entry<String, CopyState> node :
-            parsed(masters, master.getKey(), "the state of a copy", CopyState::named).entrySet()) {
+        String where = "copies." + master.getKey();
+        Map<Endpoint, SavedCopy> nodes = new LinkedHashMap<>();
+        for (Map.Entry<String, JsonNode> node : fieldsOf(master.getValue(), where)) {
           Optional<Endpoint> address = Endpoint.parse(node.getKey());
-          require(
-              address.isPresent(),
-              "\"copies." + master.getKey() + "\" has a key that is not an address");
-          states.put(address.orElseThrow(), node.getValue());
+          require(address.isPresent(), "\"" + where + "\" has a key that is not an address");
+          nodes.put(address.orElseThrow(), copy(node.getValue(), where + "." + node.getKey()));
         }
-        copies.put(master.getKey(), states);
+        copies.put(master.getKey(), nodes);
       }
       return copies;
+    }
+
+    private SavedCopy copy(JsonNode node, String where) throws ConfigException {
+      Optional<CopyState> state = CopyState.named(node.path("state").asString(""));
+      require(state.isPresent(), "\"" + where + ".state\" is not the state of a copy");
+      return new SavedCopy(
+          state.orElseThrow(),
+          node.path("run-id").asString(""),
+          node.path("replication-id").asString(""));
     }
 
     private <T> Map<String, T> parsed(

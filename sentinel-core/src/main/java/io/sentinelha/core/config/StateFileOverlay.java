@@ -5,10 +5,10 @@ import io.sentinelha.core.config.directives.Directive;
 import io.sentinelha.core.config.directives.Directive.Scope;
 import io.sentinelha.core.config.directives.Directive.Shape;
 import io.sentinelha.core.config.directives.Directives;
-import io.sentinelha.core.engine.CopyState;
 import io.sentinelha.core.engine.DurableState.Primary;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.LineChange;
+import io.sentinelha.core.engine.SavedCopy;
 import io.sentinelha.core.engine.SavedRole;
 import io.sentinelha.core.engine.StockMemory;
 import io.sentinelha.core.engine.WriteSafety;
@@ -130,7 +130,7 @@ final class StateFileOverlay {
     }
   }
 
-  private void copies(String name, Map<Endpoint, CopyState> states) {
+  private void copies(String name, Map<Endpoint, SavedCopy> states) {
     MasterDraft draft = result.state.masters.get(name);
     if (draft != null) {
       draft.copies = states;

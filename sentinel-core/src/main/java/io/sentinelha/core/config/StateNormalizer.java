@@ -1,6 +1,5 @@
 package io.sentinelha.core.config;
 
-import io.sentinelha.core.engine.CopyState;
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.DurableState.Identity;
 import io.sentinelha.core.engine.DurableState.Peer;
@@ -9,6 +8,7 @@ import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.HostName;
 import io.sentinelha.core.engine.IpLiteral;
 import io.sentinelha.core.engine.PrimarySettings;
+import io.sentinelha.core.engine.SavedCopy;
 import io.sentinelha.core.engine.TextValidator;
 import io.sentinelha.quorum.Epoch;
 import java.util.LinkedHashMap;
@@ -68,8 +68,8 @@ final class StateNormalizer {
     Set<Endpoint> replicas = new LinkedHashSet<>();
     master.replicas().forEach(replica -> of(replica).ifPresent(replicas::add));
     replicas.remove(address);
-    Map<Endpoint, CopyState> copies = new LinkedHashMap<>();
-    master.copies().forEach((node, state) -> of(node).ifPresent(at -> copies.put(at, state)));
+    Map<Endpoint, SavedCopy> copies = new LinkedHashMap<>();
+    master.copies().forEach((node, copy) -> of(node).ifPresent(at -> copies.put(at, copy)));
     return new Primary(
         master.name(),
         address,

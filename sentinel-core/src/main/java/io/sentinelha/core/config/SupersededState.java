@@ -6,9 +6,9 @@ import static io.sentinelha.core.config.MonitorLines.moved;
 import io.sentinelha.core.config.StateFileContent.Replacement;
 import io.sentinelha.core.config.directives.Directive;
 import io.sentinelha.core.config.directives.Directives;
-import io.sentinelha.core.engine.CopyState;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.LineChange;
+import io.sentinelha.core.engine.SavedCopy;
 import io.sentinelha.core.engine.SavedRole;
 import io.sentinelha.core.engine.StockMemory;
 import io.sentinelha.quorum.view.View;
@@ -38,7 +38,7 @@ final class SupersededState {
   private final Map<String, SavedRole> roles;
   private final Map<String, LineChange> lineChanges;
   private final Map<String, StockMemory> stock;
-  private final Map<String, Map<Endpoint, CopyState>> copies;
+  private final Map<String, Map<Endpoint, SavedCopy>> copies;
   private final Map<String, String> lastAddresses;
 
   private SupersededState(StateFileContent saved, String name, ParsedConfig configured) {

@@ -12,6 +12,7 @@ import io.sentinelha.core.engine.LinkId;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.Restraint;
+import io.sentinelha.core.engine.SavedCopy;
 import io.sentinelha.core.engine.SavedRole;
 import io.sentinelha.core.engine.StockMemory;
 import io.sentinelha.core.engine.SupervisorView;
@@ -191,11 +192,12 @@ final class DryRun {
   }
 
   /** The copy has not watched the group, so it gets the live supervisor's judgement. */
-  private static Map<Endpoint, CopyState> currentCopies(PrimaryView master) {
-    Map<Endpoint, CopyState> copies = new LinkedHashMap<>();
+  private static Map<Endpoint, SavedCopy> currentCopies(PrimaryView master) {
+    Map<Endpoint, SavedCopy> copies = new LinkedHashMap<>();
     for (NodeView replica : master.replicas()) {
       boolean isLagging = master.eligibilityOf(replica).isLagging();
-      copies.put(replica.address(), isLagging ? CopyState.COVERED : CopyState.CURRENT);
+      copies.put(
+          replica.address(), SavedCopy.of(isLagging ? CopyState.COVERED : CopyState.CURRENT));
     }
     return copies;
   }

@@ -1,6 +1,5 @@
 package io.sentinelha.core.config;
 
-import io.sentinelha.core.engine.CopyState;
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.DurableState.Peer;
 import io.sentinelha.core.engine.DurableState.Primary;
@@ -8,6 +7,7 @@ import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.LineChange;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.Removal;
+import io.sentinelha.core.engine.SavedCopy;
 import io.sentinelha.quorum.Epoch;
 import io.sentinelha.quorum.view.View;
 import java.util.ArrayList;
@@ -175,7 +175,7 @@ public final class StateChanges {
                 p.copies()));
   }
 
-  static DurableState copies(DurableState state, String name, Map<Endpoint, CopyState> copies) {
+  static DurableState copies(DurableState state, String name, Map<Endpoint, SavedCopy> copies) {
     return change(
         state,
         name,

@@ -16,6 +16,7 @@ import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Guard;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.Removal;
+import io.sentinelha.core.engine.SavedCopy;
 import io.sentinelha.core.engine.SettingOptions;
 import io.sentinelha.core.engine.StockMemory;
 import io.sentinelha.core.engine.WriteSafety;
@@ -183,12 +184,12 @@ class StateFileTest {
   void theRecordOfTheCopiesIsSavedButFailsNoSave() throws Exception {
     AtomicBoolean isFull = new AtomicBoolean(true);
     ConfigFile file = withStateFileRefused(isFull::get);
-    Map<Endpoint, CopyState> copies =
+    Map<Endpoint, SavedCopy> copies =
         Map.of(
             new Endpoint("10.0.0.1", 6379),
-            CopyState.CURRENT,
+            new SavedCopy(CopyState.CURRENT, "a".repeat(40), "b".repeat(40)),
             new Endpoint("::1", 6380),
-            CopyState.GIVEN_UP);
+            SavedCopy.of(CopyState.GIVEN_UP));
     DurableState state = StateChanges.copies(file.config().state(), "orders", copies);
     assertThat(file.save(state).isSaved()).isTrue();
     assertThat(file.isViewUnsaved()).isTrue();

@@ -156,6 +156,22 @@ final class LateCopyTest extends StockScenario {
     assertThat(replica.data().contains(write)).isTrue();
   }
 
+  @Test
+  void aReplicaWithAnotherServersFileErasesNoWriteOfARestartedMaster() {
+    SimulatedDataServer master = startWithSyncDelay(1);
+    SimulatedDataServer replica = world.data(2);
+    replica.kill();
+    master.kill();
+    master.restart(StartupData.EMPTY);
+    world.run(3_000);
+    int write = world.writes() - 3;
+
+    replica.restart(StartupData.FOREIGN);
+    world.run(30_000);
+
+    assertThat(master.data().contains(write)).isTrue();
+  }
+
   private static boolean follows(SimulatedDataServer replica, SimulatedDataServer master) {
     return replica.follows().equals(Optional.of(master.address));
   }

@@ -145,15 +145,14 @@ final class LeftAloneTest extends StockScenario {
   void aNodeThatAFailedLeaderPromotedIsStillAMemberAfterEverythingRestarts() {
     SimulatedDataServer master = start(1, SETTINGS);
     SimulatedDataServer replica = world.data(2);
+    master.isAppendOnly = true;
     master.kill();
     while (!replica.isMaster()) {
       world.run(1);
     }
     world.supervisors().forEach(SimulatedHost::kill);
 
-    // The second restart replaces the last replication ID that the two have in common.
-    master.restart();
-    master.kill();
+    // An append-only file has no replication ID, so the two have none in common.
     master.restart();
     world.supervisors().forEach(SimulatedHost::restart);
 

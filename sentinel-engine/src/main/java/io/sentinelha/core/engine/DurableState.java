@@ -97,7 +97,7 @@ public record DurableState(
       SavedRole role,
       Optional<LineChange> lineChange,
       StockMemory stock,
-      Map<Endpoint, CopyState> copies) {
+      Map<Endpoint, SavedCopy> copies) {
     public Primary {
       replicas = List.copyOf(replicas);
       peers = List.copyOf(peers);

@@ -16,6 +16,12 @@ public record NodeData(
   public static final NodeData UNKNOWN =
       new NodeData(Optional.empty(), OptionalLong.empty(), KeyStats.UNKNOWN, false);
 
+  /** Data of which only the replication ID is known. */
+  public static NodeData inHistory(String replicationId) {
+    History history = new History(replicationId, "", History.NO_OFFSET, -1);
+    return new NodeData(Optional.of(history), OptionalLong.empty(), KeyStats.UNKNOWN, false);
+  }
+
   /** The data after an INFO reply. One from a node that is loading says nothing about it. */
   public NodeData updatedBy(NodeInfo reply, boolean isSameProcess) {
     if (reply.isLoading()) {
@@ -39,8 +45,10 @@ public record NodeData(
         reply.keys().equals(OptionalLong.of(0))
             && !reply.linkUp().orElse(false)
             && (hasFlushed || neverSynced);
-    // An append-only file has no replication ID, so the server makes one up.
-    boolean isMadeUp = neverSynced && offset <= 1;
+    // An append-only file has no replication ID, so the server makes one up. A replica that is
+    // pointed elsewhere looks the same, but keeps the ID that it had.
+    boolean hasKeptId = isSameProcess && reported.filter(h -> hasId(h.id())).isPresent();
+    boolean isMadeUp = neverSynced && offset <= 1 && !hasKeptId;
     return new NodeData(
         reported.filter(h -> !isEmptied && !isMadeUp), reply.keys(), reply.keyStats(), isEmptied);
   }

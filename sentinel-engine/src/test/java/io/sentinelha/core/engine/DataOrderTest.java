@@ -26,6 +26,27 @@ final class DataOrderTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"true, SAME", "false, UNKNOWN"})
+  void aReplicaKeepsItsPositionWhenItIsPointedElsewhere(boolean isSameProcess, DataOrder order) {
+    NodeData master = data("a", "0", 0, -1, "db0:keys=5,expires=0");
+    String info =
+        String.join(
+            "\r\n",
+            "role:slave",
+            "master_link_status:down",
+            "master_link_down_since_seconds:-1",
+            "slave_repl_offset:0",
+            "master_replid:a",
+            "master_repl_offset:0",
+            "# Keyspace",
+            "db0:keys=5,expires=0");
+
+    NodeData detached = master.updatedBy(NodeInfo.parse(info), isSameProcess);
+
+    assertThat(DataOrder.of(detached, master)).isEqualTo(order);
+  }
+
+  @ParameterizedTest
   @CsvSource({
     "b, a, 900, 501, SAME, SAME",
     "b, a, 800, 501, BEHIND, AHEAD",

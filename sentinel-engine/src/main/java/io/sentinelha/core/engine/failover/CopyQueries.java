@@ -72,8 +72,9 @@ public record CopyQueries(EngineContext ctx, MonitoredMaster master) {
 
   /** Answers a peer's request. */
   public void answer(long requestId) {
-    CopyReport own =
-        new CopyReport(master.address(), master.configEpoch.value(), master.topology.copies());
+    Map<Endpoint, CopyState> states = new LinkedHashMap<>();
+    master.topology.copies().forEach((at, copy) -> states.put(at, copy.state()));
+    CopyReport own = new CopyReport(master.address(), master.configEpoch.value(), states);
     ctx.answer(
         requestId, new EngineReply.OkWithMessage(translated(own, ctx::announced).toString()));
   }

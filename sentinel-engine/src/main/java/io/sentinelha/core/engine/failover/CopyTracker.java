@@ -23,14 +23,30 @@ import java.util.Set;
  */
 public record CopyTracker(EngineContext ctx, MonitoredMaster master) {
 
-  /** Asks the master about a current replica that has gone, before its next regular INFO. */
   public void run() {
-    if (!master.isIdle() || master.isDown()) {
-      return;
+    if (master.isDown()) {
+      followUnreachableMaster();
+    } else if (master.isIdle()) {
+      watchMissingReplicas();
     }
+  }
+
+  /** Asks the master about a current replica that has gone, before its next regular INFO. */
+  private void watchMissingReplicas() {
     for (DataNode replica : master.replicas()) {
       if ((replica.isDown() || replica.link.isRefused()) && isCurrent(replica)) {
         master.node().pollInfo(Timings.WATCH_POLL);
+      }
+    }
+  }
+
+  /** A master whose writes reach a replica still works, and leaves a restarted one behind. */
+  private void followUnreachableMaster() {
+    for (DataNode replica : master.replicas()) {
+      if (isCurrent(replica)
+          && replica.info().wasNeverSynced()
+          && new ReplicatedWrites(ctx, master).areArriving()) {
+        copies().set(replica, CopyState.COVERED);
       }
     }
   }
@@ -40,7 +56,8 @@ public record CopyTracker(EngineContext ctx, MonitoredMaster master) {
     if (node.info().isLoading()) {
       return;
     }
-    String earlier = node.copy.processSeen(node.info().runId());
+    String earlier = node.copy.runId();
+    copies().processSeen(node);
     boolean hasRestarted = !earlier.isEmpty() && !earlier.equals(node.info().runId());
     boolean isNew =
         hasRestarted || (earlier.isEmpty() && node != master.node() && neverReplicated(node));
@@ -65,10 +82,6 @@ public record CopyTracker(EngineContext ctx, MonitoredMaster master) {
   /** A replica can prove a loss that the master's own replies did not show. */
   private void compareWithRestart(DataNode replica) {
     DataNode node = master.node();
-    if (copies().isTracked()
-        && node.restartTracker.hasForkedLater(replica.address, replica.data())) {
-      copies().set(replica, CopyState.SPARED);
-    }
     if (master.current() != node
         || copies().stateOf(replica) == CopyState.SPARED
         || !master.topology.provesLoss(replica)) {
@@ -139,6 +152,10 @@ public record CopyTracker(EngineContext ctx, MonitoredMaster master) {
   private void replicaReported(DataNode replica, LastInfo before) {
     DataNode current = master.current();
     CopyState state = copies().stateOf(replica);
+    replica.copy.lagSeen(
+        replica.data().hasIdOf(current.data())
+            ? current.offsets().ageOfFirstAfter(replica.data().offset(), ctx.now)
+            : 0);
     // After a full sync, Redis holds the stream back for up to a second.
     boolean hasJustSynced =
         before.receivedAt() != EngineTime.NEVER
@@ -237,7 +254,8 @@ public record CopyTracker(EngineContext ctx, MonitoredMaster master) {
 
   /**
    * A master that restarted with less data has stayed, so the group goes on from that data. The
-   * nodes that have not copied it may be the only ones with the rest.
+   * nodes that have not copied it may be the only ones with the rest. A snapshot of the master's
+   * last history lacks only writes of that history.
    */
   private void acceptMastersData() {
     DataNode node = master.node();
@@ -245,9 +263,15 @@ public record CopyTracker(EngineContext ctx, MonitoredMaster master) {
       return;
     }
     copies().set(node, CopyState.CURRENT);
+    NodeData had = node.restartTracker.before();
     for (DataNode replica : master.replicas()) {
-      boolean hasCopied = replica.info().isLinked() && replica.data().hasIdOf(node.data());
-      copies().set(replica, hasCopied ? CopyState.CURRENT : CopyState.SPARED);
+      if (replica.info().isLinked() && replica.data().hasIdOf(node.data())) {
+        copies().set(replica, CopyState.CURRENT);
+      } else if (!had.continuesIn(node.data()) || !replica.copy.predates(had)) {
+        copies().set(replica, CopyState.SPARED);
+      } else if (isCurrent(replica)) {
+        copies().set(replica, CopyState.COVERED);
+      }
     }
   }
 

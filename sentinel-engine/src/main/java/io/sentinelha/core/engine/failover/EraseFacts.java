@@ -26,8 +26,7 @@ record EraseFacts(EngineContext ctx, MonitoredMaster master) {
 
   private boolean isCurrent(DataNode target) {
     GroupCopies copies = new GroupCopies(master);
-    return copies.stateOf(target) == CopyState.CURRENT
-        && copies.reportedFor(target).noneMatch(CopyState.COVERED::equals);
+    return copies.stateOf(target) == CopyState.CURRENT && !copies.isReportedBehind(target);
   }
 
   private Membership membership(DataNode node) {

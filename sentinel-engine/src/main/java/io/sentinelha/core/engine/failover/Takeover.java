@@ -2,12 +2,14 @@ package io.sentinelha.core.engine.failover;
 
 import io.sentinelha.core.engine.CopyState;
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.NodeData;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.FailoverReason;
 import io.sentinelha.core.engine.model.GroupCopies;
 import io.sentinelha.core.engine.model.MonitoredMaster;
+import io.sentinelha.core.engine.model.RestartTracker;
 
 /**
  * Records what a change of the master means for the other copies. If the new master was current,
@@ -86,11 +88,20 @@ public record Takeover(EngineContext ctx, MonitoredMaster master) {
     } else {
       copies().setOthers(chosen, CopyState.SPARED);
       // A master that has just restarted with less than the chosen node has only its last writes.
-      if (chosen.task.provesLoss && !master.node().restartTracker.hasLastingWrites()) {
+      RestartTracker restart = master.node().restartTracker;
+      if (chosen.task.provesLoss && !restart.hasLastingWrites() && !isOfOtherHistory(chosen)) {
         copies().set(master.node(), CopyState.COVERED);
       }
     }
     copies().set(chosen, CopyState.CURRENT);
+  }
+
+  /** Whether a node's keys may be another server's, although the restarted master lacks them. */
+  private boolean isOfOtherHistory(DataNode node) {
+    NodeData had = master.node().restartTracker.before();
+    return had.history().isPresent()
+        && node.data().inheritedOffset() > 1
+        && !node.data().sharesIdWith(had);
   }
 
   /** A proof covers only confirmed writes, so an empty server can have one. */

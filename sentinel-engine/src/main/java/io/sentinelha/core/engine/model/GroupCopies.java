@@ -2,9 +2,10 @@ package io.sentinelha.core.engine.model;
 
 import io.sentinelha.core.engine.CopyState;
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.History;
+import io.sentinelha.core.engine.SavedCopy;
 import io.sentinelha.core.engine.context.EngineTime;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /**
  * The {@link CopyState} of each node of a group, by this supervisor's record and its peers'. A
@@ -27,6 +28,18 @@ public record GroupCopies(MonitoredMaster master) {
       node.copy.state = state;
       master.changed();
       master.reassess();
+    }
+  }
+
+  /** Notes the process that has just reported its data, and whether it has the master's history. */
+  public void processSeen(DataNode node) {
+    SavedCopy before = node.copy.saved();
+    node.copy.runId = node.info().runId();
+    if (isTracked() && node.data().hasIdOf(master.node().data())) {
+      node.copy.replicationId = node.data().history().map(History::id).orElseThrow();
+    }
+    if (!node.copy.saved().equals(before)) {
+      master.changed();
     }
   }
 
@@ -64,9 +77,15 @@ public record GroupCopies(MonitoredMaster master) {
         || (stateOf(node) == CopyState.CURRENT && stateOf(master.current()) == CopyState.COVERED);
   }
 
-  /** What the peers have recorded for a node under the present configuration. */
-  public Stream<CopyState> reportedFor(DataNode node) {
-    return master.peerStates().stream().map(peer -> reportedBy(peer, node));
+  /**
+   * Whether a peer has recorded a node as behind in this epoch. A changed {@code monitor} line
+   * takes no new epoch, so that peer may still name the former master.
+   */
+  public boolean isReportedBehind(DataNode node) {
+    return master.peerStates().stream()
+        .flatMap(peer -> peer.copies.report().stream())
+        .filter(report -> report.configEpoch() == master.configEpoch.value())
+        .anyMatch(report -> report.copies().get(node.address) == CopyState.COVERED);
   }
 
   /** What one peer has recorded for a node under the present configuration. */
@@ -79,7 +98,12 @@ public record GroupCopies(MonitoredMaster master) {
         .orElse(CopyState.UNKNOWN);
   }
 
-  void restore(Map<Endpoint, CopyState> saved) {
-    master.nodes().forEach(node -> set(node, saved.getOrDefault(node.address, CopyState.UNKNOWN)));
+  void restore(Map<Endpoint, SavedCopy> saved) {
+    for (DataNode node : master.nodes()) {
+      SavedCopy copy = saved.getOrDefault(node.address, SavedCopy.of(CopyState.UNKNOWN));
+      set(node, copy.state());
+      node.copy.runId = copy.runId();
+      node.copy.replicationId = copy.replicationId();
+    }
   }
 }

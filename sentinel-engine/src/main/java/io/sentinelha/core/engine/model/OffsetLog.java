@@ -44,6 +44,15 @@ public record OffsetLog(String stream, List<Sample> samples) {
         .orElse(0);
   }
 
+  /** For how long the master is known to have been past this offset; 0 if it is not. */
+  public long ageOfFirstAfter(long offset, long now) {
+    return samples.stream()
+        .filter(sample -> sample.offset > offset)
+        .mapToLong(sample -> now - sample.at)
+        .findFirst()
+        .orElse(0);
+  }
+
   /** The latest time up to which a replica is known to have all writes; empty if unknown. */
   public OptionalLong completeUntil(String replicaStream, long replicaOffset) {
     return samples.stream()

@@ -166,26 +166,15 @@ public final class RestartTracker {
 
   /**
    * Whether a replica is further than the snapshot that the master has loaded. That needs no
-   * earlier INFO, which supervisors lack after a power cut.
+   * earlier INFO, which new supervisors lack.
    */
   boolean isPastSnapshot(Endpoint replica, NodeData data) {
-    return snapshotSharedWith(replica, data).filter(offset -> data.offset() > offset).isPresent();
-  }
-
-  /** Whether a node was promoted with more data than the snapshot that the master has loaded. */
-  public boolean hasForkedLater(Endpoint node, NodeData data) {
-    return snapshotSharedWith(node, data)
-        .filter(offset -> data.inheritedOffset() > offset)
-        .isPresent();
-  }
-
-  /** The offset of the master's snapshot, if a witness has gone on from it without that master. */
-  private Optional<Long> snapshotSharedWith(Endpoint replica, NodeData data) {
     return start
         .filter(any -> witnesses.contains(replica) && data.hasKeys())
         .filter(own -> own.stats().load() == KeyStats.Load.DATA && own.inheritedOffset() > 0)
         .filter(own -> data.sharesIdWith(own) && !data.hasIdOf(own))
-        .map(NodeData::inheritedOffset);
+        .filter(own -> data.offset() > own.inheritedOffset())
+        .isPresent();
   }
 
   private boolean hasMore(NodeData replica, NodeData master) {

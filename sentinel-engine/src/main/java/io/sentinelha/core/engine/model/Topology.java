@@ -4,6 +4,7 @@ import io.sentinelha.core.engine.CopyState;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.Role;
+import io.sentinelha.core.engine.SavedCopy;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
 import java.util.ArrayList;
@@ -69,11 +70,11 @@ public final class Topology {
     return all;
   }
 
-  /** The known state of each node's copy, as it is saved. */
-  public Map<Endpoint, CopyState> copies() {
-    Map<Endpoint, CopyState> known = new LinkedHashMap<>();
-    nodes().forEach(node -> known.put(node.address, node.copy.state));
-    known.values().removeIf(CopyState.UNKNOWN::equals);
+  /** The record of each node's copy, as it is saved. */
+  public Map<Endpoint, SavedCopy> copies() {
+    Map<Endpoint, SavedCopy> known = new LinkedHashMap<>();
+    nodes().forEach(node -> known.put(node.address, node.copy.saved()));
+    known.values().removeIf(copy -> copy.state() == CopyState.UNKNOWN);
     return known;
   }
 

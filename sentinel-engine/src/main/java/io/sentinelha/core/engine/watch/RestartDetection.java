@@ -27,7 +27,10 @@ record RestartDetection(EngineContext ctx, MonitoredMaster master) {
       Map<Endpoint, NodeData> replicas = new LinkedHashMap<>();
       master.replicas().forEach(replica -> replicas.put(replica.address, replica.data()));
       // An INFO from its time as a replica says nothing: it may have been promoted since.
-      NodeData had = node.role.wasMaster || isSuccessor ? node.data() : NodeData.UNKNOWN;
+      NodeData had =
+          node.role.wasMaster || isSuccessor
+              ? node.data()
+              : node.copy.before(info.runId().orElseThrow());
       node.restartTracker.begin(had, info.changes(), replicas);
       if (isSuccessor) {
         node.restartTracker.restartedAsSuccessor();
