@@ -446,7 +446,7 @@ public final class SimulatedDataServer extends SimulatedHost {
     }
     participant.changeHistory(() -> data = by);
     hasLoaded = by.keys() > 0;
-    aof.fullSyncEnded(before, world.scheduler.now());
+    aof.fullSyncEnded(before, by, world.scheduler.now());
     isFlushed = false;
     replaced(before, SimulationObserver.Discard.RESYNC);
   }
@@ -459,7 +459,7 @@ public final class SimulatedDataServer extends SimulatedHost {
 
   @Override
   protected void died() {
-    aof.advanceTo(world.scheduler.now());
+    aof.died(world.scheduler.now());
     replication.forget();
     clients.clear();
     isFailingOver = false;
@@ -778,6 +778,7 @@ public final class SimulatedDataServer extends SimulatedHost {
       world.journal.note(this, "becomes a primary");
       participant.changeHistory(() -> data.fork(world.newId()));
       replication.endFollowing();
+      aof.resume(world.scheduler.now());
       promotions++;
       for (SimulationObserver observer : world.observers()) {
         observer.promoted(this);
@@ -855,7 +856,7 @@ public final class SimulatedDataServer extends SimulatedHost {
             data.expiring(),
             expired,
             hasLoaded ? KeyStats.Load.DATA : KeyStats.Load.NOTHING,
-            isAppendOnly,
+            isAppendOnly && !aof.isStopped(),
             hasSkippedCommands,
             isAlwaysRedis && isAppendOnly
                 ? aof.state(world.scheduler.now(), replica)

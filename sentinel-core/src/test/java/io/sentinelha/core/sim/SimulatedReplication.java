@@ -58,6 +58,7 @@ final class SimulatedReplication {
   private long lastReceivedAt;
   private boolean everUp;
   private boolean refusesMaster;
+  private boolean hasOverflowed;
 
   /** The server to which a standby's link has connected it. */
   private Optional<SimulatedDataServer> behindLink = Optional.empty();
@@ -257,6 +258,13 @@ final class SimulatedReplication {
     down();
   }
 
+  /** The master's buffer for this replica overflows, so that it next offers a full sync. */
+  void overflow() {
+    hasOverflowed = true;
+    down();
+    connect();
+  }
+
   /** REPLICATION FETCH; returns the error, if any. */
   Optional<String> fetch(LinkRequest.FetchStream request) {
     SimulatedDataServer source = world().server(request.from()).orElseThrow();
@@ -420,6 +428,7 @@ final class SimulatedReplication {
     boolean partial =
         replica.syncFault == SyncFault.NONE
             && !replica.isFlushed()
+            && !its.hasOverflowed
             && me.data().continues(replica.data(), world().backlog());
     if (!partial
         && its.link().filter(proxy -> !proxy.admitsSnapshot(replica, me.data())).isPresent()) {
@@ -453,6 +462,7 @@ final class SimulatedReplication {
   private void sendSnapshot(SimulatedDataServer replica, int number) {
     SimulatedReplication its = replica.replication();
     Dataset copy = me.data().copy();
+    its.hasOverflowed = false;
     world().scheduler.in(1, () -> its.loading(number));
     world()
         .scheduler
@@ -463,6 +473,7 @@ final class SimulatedReplication {
     me.receive(() -> {
       if (number == link && state == State.CONNECTING) {
         state = State.LOADING;
+        me.aof.snapshotArrives(me.data(), now());
       }
     });
   }

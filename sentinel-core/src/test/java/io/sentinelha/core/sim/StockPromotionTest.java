@@ -184,7 +184,7 @@ final class StockPromotionTest {
     group.writeWithout(first, third);
     third.setPriority(0);
     second.aof.rewriteMillis = 5_000;
-    second.aof.fullSyncEnded(second.data().copy(), world.scheduler.now());
+    second.aof.fullSyncEnded(second.data(), second.data(), world.scheduler.now());
     world.run(1_500);
     world
         .supervisor(1)
