@@ -121,6 +121,7 @@ public final class StockRun implements SimulationObserver {
       faults.addServerUnseen(() -> configure(group.addServer()));
     }
     faultsUntil = world.scheduler.now() + FAULT_MILLIS;
+    StockFileFaults.drawUntil(world, faultsUntil);
     while (world.scheduler.now() < faultsUntil) {
       faults.next();
       world.run(random.nextInt(4_000));
