@@ -50,6 +50,8 @@ public record Server(
     COMPLETE,
     /** The same, but only once the rewrite after its full sync has ended. */
     REWRITING,
+    /** The same, but that rewrite has failed, and may never succeed. */
+    FAILING,
     /** Perhaps less, as with {@code everysec}, snapshots or no files. */
     PARTIAL
   }

@@ -17,12 +17,17 @@ public record Successor(Facts facts) {
     if (facts.replicaSet().isEmpty()) {
       return new Wait(Obstacle.SERVERS_UNKNOWN, List.of());
     }
-    return promotion().or(this::rewrite).or(this::copy).or(this::missing).orElseGet(this::question);
+    return promotion()
+        .or(() -> rewriteOn(mayLead()))
+        .or(this::copy)
+        .or(() -> rewriteOn(eligible()))
+        .or(this::missing)
+        .orElseGet(this::question);
   }
 
   private Optional<Decision> promotion() {
     List<Server> candidates =
-        eligible().stream().sorted(Comparator.comparingLong(this::uncoveredOutsiders)).toList();
+        mayLead().stream().sorted(Comparator.comparingLong(this::uncoveredOutsiders)).toList();
     for (Server server : candidates) {
       Optional<Proof> proof = proofOf(server);
       if (proof.isPresent() && !isRewriting(server)) {
@@ -47,21 +52,18 @@ public record Successor(Facts facts) {
     return server.file() == Server.File.REWRITING;
   }
 
-  private Optional<Decision> rewrite() {
-    List<String> rewriting = addresses(eligible(), s -> isRewriting(s) && proofOf(s).isPresent());
-    return rewriting.isEmpty()
-        ? Optional.empty()
-        : Optional.of(new Wait(Obstacle.FILE_REWRITE, rewriting));
+  /** Only their files keep these servers from a promotion, if they have a proof. */
+  private Optional<Decision> rewriteOn(List<Server> servers) {
+    return Optional.of(addresses(servers, server -> proofOf(server).isPresent()))
+        .filter(awaited -> !awaited.isEmpty())
+        .map(awaited -> new Wait(Obstacle.FILE_REWRITE, awaited));
   }
 
   private Optional<Decision> copy() {
     List<String> sources = proven();
-    if (sources.isEmpty()
-        || eligible().isEmpty()
-        || sources.stream().anyMatch(facts.eligible()::contains)) {
-      return Optional.empty();
-    }
-    return Optional.of(new Copy(sources.get(0), eligible().get(0).address()));
+    return sources.isEmpty() || mayLead().isEmpty()
+        ? Optional.empty()
+        : Optional.of(new Copy(sources.getFirst(), mayLead().getFirst().address()));
   }
 
   /** A server is awaited only if some answer of it would give a proof. */
@@ -109,6 +111,11 @@ public record Successor(Facts facts) {
 
   private List<Server> eligible() {
     return facts.eligible().stream().flatMap(address -> facts.fenced(address).stream()).toList();
+  }
+
+  /** The eligible servers whose files are ready, or will be without an operator. */
+  private List<Server> mayLead() {
+    return eligible().stream().filter(server -> server.file() != Server.File.FAILING).toList();
   }
 
   private ServerSet set() {
