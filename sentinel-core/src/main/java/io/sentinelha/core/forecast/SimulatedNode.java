@@ -4,6 +4,7 @@ import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Eligibility;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.FileSettings;
 import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.NodeInfo;
@@ -189,9 +190,9 @@ final class SimulatedNode implements SimulatedParty {
       return Optional.of(
           new Event.RoleChangeAnswered(send.link(), send.attempt(), Optional.empty()));
     }
-    if (request instanceof LinkRequest.ReadFsync) {
+    if (request instanceof LinkRequest.ReadFileSettings) {
       // A rewrite can only delay the promotion, so the copy does not wait for its end.
-      return Optional.of(new Event.FsyncRead(send.link(), send.attempt(), Optional.of(false)));
+      return Optional.of(new Event.FileSettingsRead(send.link(), send.attempt(), Optional.of(FileSettings.NONE)));
     }
     if (request instanceof LinkRequest.ReadGuard
         || request instanceof LinkRequest.ReadConfig

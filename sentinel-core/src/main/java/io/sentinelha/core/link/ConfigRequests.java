@@ -23,16 +23,20 @@ record ConfigRequests(Effect.Open open, CommandSender to, Consumer<Event> sink) 
   void read(LinkRequest.ReadConfig request) {
     to.query(
         List.of("CONFIG", "GET", request.pattern()),
-        answer -> {
-          List<String> pairs = answer.value().orElse(List.of());
-          List<ServerSetting> settings = new ArrayList<>();
-          for (int i = 0; i + 1 < pairs.size(); i += 2) {
-            settings.add(new ServerSetting(pairs.get(i), pairs.get(i + 1)));
-          }
-          sink.accept(
-              new Event.ConfigRead(
-                  open.link(), open.attempt(), request.pattern(), List.copyOf(settings)));
-        });
+        answer ->
+            sink.accept(
+                new Event.ConfigRead(
+                    open.link(), open.attempt(), request.pattern(), settings(answer))));
+  }
+
+  /** The reply to CONFIG GET; empty for an error. */
+  static List<ServerSetting> settings(Answer<List<String>> answer) {
+    List<String> pairs = answer.value().orElse(List.of());
+    List<ServerSetting> settings = new ArrayList<>();
+    for (int i = 0; i + 1 < pairs.size(); i += 2) {
+      settings.add(new ServerSetting(pairs.get(i), pairs.get(i + 1)));
+    }
+    return List.copyOf(settings);
   }
 
   /** A server before version 6 has no users, and knows neither the setting nor the command. */

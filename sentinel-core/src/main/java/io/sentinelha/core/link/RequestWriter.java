@@ -53,6 +53,7 @@ final class RequestWriter {
   private final NodeErrorLog errorLog;
   private final ReplicationPings pings;
   private final ConfigRequests config;
+  private final FileRequests file;
 
   /** The last role change sent in a transaction, until EXEC shows that it was not aborted. */
   private volatile Optional<LinkRequest.ChangeRole> unconfirmedRoleChange = Optional.empty();
@@ -73,6 +74,7 @@ final class RequestWriter {
     this.errorLog = errorLog;
     this.pings = new ReplicationPings(open.address(), to);
     this.config = new ConfigRequests(open, to, sink);
+    this.file = new FileRequests(open, to, sink);
   }
 
   synchronized void write(Effect.Send effect) {
@@ -110,8 +112,8 @@ final class RequestWriter {
         pings.guardRead();
         readGuard();
       }
-      case LinkRequest.ReadFsync _ ->
-          to.list(answer -> sink.accept(fsync(answer)), "CONFIG", "GET", "appendfsync");
+      case LinkRequest.ReadFileSettings _ -> file.readSettings();
+      case LinkRequest.RewriteFile rewrite -> file.rewrite(rewrite);
       case LinkRequest.SetGuard set -> {
         setGuard(set.guard());
         send(List.of("CONFIG", "REWRITE"), error -> new Event.GuardAnswered(link, attempt, error));
@@ -196,10 +198,6 @@ final class RequestWriter {
       return PingReply.LOCKED_OUT;
     }
     return text.startsWith("BUSY") ? PingReply.BUSY : PingReply.OTHER;
-  }
-
-  private Event fsync(Answer<List<Object>> answer) {
-    return new Event.FsyncRead(link, attempt, answer.value().map(pair -> pair.contains("always")));
   }
 
   private Event info(Answer<String> answer) {

@@ -26,6 +26,9 @@ final class SimulatedAof {
    */
   boolean hasDualChannel;
 
+  /** Whether the supervisors' user may not run BGREWRITEAOF. */
+  boolean refusesRewrite;
+
   private enum State {
     ON,
     /** It takes no writes until a rewrite has succeeded, which the server repeats by itself. */
@@ -39,11 +42,14 @@ final class SimulatedAof {
   private boolean isRewriting;
   private long rewriteUntil;
   private long fullSyncs;
+  private long rewrites;
+  private boolean hasFailed;
   private AofState.Content content = AofState.Content.NO_FILE;
   private Optional<Dataset> outdated = Optional.empty();
 
   void snapshotArrives(Dataset present, long now) {
     if (loadsWithoutDisk) {
+      fullSyncs++;
       stop(present, now);
     }
   }
@@ -74,6 +80,12 @@ final class SimulatedAof {
     }
   }
 
+  /** Turns the file off and on, whatever its state. */
+  void restart(Dataset present, long now) {
+    stop(present, now);
+    resume(now);
+  }
+
   boolean isStopped() {
     return state == State.STOPPED;
   }
@@ -83,13 +95,15 @@ final class SimulatedAof {
     advanceTo(now);
     if (!isRewriting && (state == State.ON || state == State.STARTING)) {
       isRewriting = true;
+      rewrites++;
       rewriteUntil = now + rewriteMillis;
     }
   }
 
   void advanceTo(long now) {
     while (isRewriting && now >= rewriteUntil) {
-      if (rewriteUntil >= failsUntil) {
+      hasFailed = rewriteUntil < failsUntil;
+      if (!hasFailed) {
         outdated = Optional.empty();
         state = State.ON;
       }
@@ -115,15 +129,17 @@ final class SimulatedAof {
     content = isNewDisk ? AofState.Content.NO_FILE : found;
     state = State.ON;
     fullSyncs = 0;
+    rewrites = 0;
+    hasFailed = false;
     isRewriting = false;
     outdated = Optional.empty();
   }
 
-  AofState state(long now, boolean isReplica) {
+  AofState state(long now) {
     advanceTo(now);
     return isStopped()
         ? AofState.NONE
         : new AofState(
-            content, isRewriting, isReplica ? OptionalLong.of(fullSyncs) : OptionalLong.empty());
+            content, isRewriting, rewrites, hasFailed, OptionalLong.of(fullSyncs), fullSyncs);
   }
 }

@@ -1,5 +1,6 @@
 package io.sentinelha.core.sim;
 
+import io.sentinelha.core.engine.FileSettings;
 import io.sentinelha.core.engine.Guard;
 import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.PartitionMark;
@@ -97,6 +98,18 @@ final class SimulatedConfig {
       sync.forEach((name, value) -> found.add(new ServerSetting(name, value)));
     }
     return isDenied ? List.of() : found;
+  }
+
+  /** Empty if CONFIG is denied. */
+  Optional<FileSettings> fileSettings() {
+    List<ServerSetting> found = new ArrayList<>();
+    sync.forEach((name, value) -> found.add(new ServerSetting(name, value)));
+    found.add(new ServerSetting("appendonly", server.isAppendOnly ? "yes" : "no"));
+    found.add(new ServerSetting("appendfsync", server.syncsEveryWrite ? "always" : "everysec"));
+    if (server.aof.hasDualChannel) {
+      found.add(new ServerSetting("dual-channel-replication-enabled", "yes"));
+    }
+    return isDenied ? Optional.empty() : Optional.of(FileSettings.of(found));
   }
 
   void set(LinkRequest.SetConfig request) {

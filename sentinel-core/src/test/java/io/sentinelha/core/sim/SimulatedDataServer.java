@@ -598,8 +598,9 @@ public final class SimulatedDataServer extends SimulatedHost {
         replication.disconnectFollowers();
         from.toClient(new Event.ReplicasDisconnected(from.link(), attempt));
       }
-      case LinkRequest.ReadFsync _ ->
-          from.toClient(new Event.FsyncRead(from.link(), attempt, Optional.of(syncsEveryWrite)));
+      case LinkRequest.ReadFileSettings _ ->
+          from.toClient(new Event.FileSettingsRead(from.link(), attempt, config.fileSettings()));
+      case LinkRequest.RewriteFile rewrite -> rewriteFile(from, rewrite);
       case LinkRequest.CloseBarriers _ -> {
         barrier.filter(any -> !refusesClientList).ifPresent(SimulatedBarrier::connectionClosed);
         from.toClient(
@@ -635,6 +636,20 @@ public final class SimulatedDataServer extends SimulatedHost {
               new Event.MemberRemoved(from.link(), attempt, participant.remove(remove.id())));
       case LinkRequest.AddMember add -> answer(from, 0, participant.add(add));
       default -> throw new AssertionError("unexpected request to a data server:  " + request);
+    }
+  }
+
+  private void rewriteFile(SimulatedConnection from, LinkRequest.RewriteFile request) {
+    boolean isRefused = request.isRestart() ? config.isDenied : aof.refusesRewrite;
+    from.toClient(new Event.FileRewriteAnswered(from.link(), from.attempt(), isRefused));
+    if (isRefused) {
+      return;
+    }
+    if (request.isRestart()) {
+      aof.restart(data, world.scheduler.now());
+      closeConnectionsExcept(from);
+    } else {
+      aof.rewrite(world.scheduler.now());
     }
   }
 
@@ -714,6 +729,10 @@ public final class SimulatedDataServer extends SimulatedHost {
     }
     config.rewrite();
     from.toClient(new Event.RoleChangeAnswered(from.link(), from.attempt(), refusal));
+    closeConnectionsExcept(from);
+  }
+
+  private void closeConnectionsExcept(SimulatedConnection from) {
     for (SimulatedConnection other : new ArrayList<>(inboundConnections)) {
       if (other != from) {
         other.reset();
@@ -859,7 +878,7 @@ public final class SimulatedDataServer extends SimulatedHost {
             isAppendOnly && !aof.isStopped(),
             hasSkippedCommands,
             isAlwaysRedis && isAppendOnly
-                ? aof.state(world.scheduler.now(), replica)
+                ? aof.state(world.scheduler.now())
                 : AofState.NONE,
             hasSkippedCommands ? 1 : 0,
             OptionalLong.empty(),

@@ -66,7 +66,7 @@ public sealed interface Event
         Event.LinkReported,
         Event.HelloRequested,
         Event.ConsentGiven,
-        Event.FsyncRead,
+        Event.FileSettingsRead,
         Event.ProxyProgressed,
         Event.SummaryReceived,
         Event.SummaryAnswered,
@@ -81,7 +81,8 @@ public sealed interface Event
         Event.ConfigChanged,
         Event.ConfigSaved,
         Event.ReplicasDisconnected,
-        Event.UserSourceRead {
+        Event.UserSourceRead,
+        Event.FileRewriteAnswered {
 
   /** The state is loaded and the listener is open. */
   record Started() implements Event {}
@@ -192,8 +193,12 @@ public sealed interface Event
   /** The answer to {@link LinkRequest.KillScript}. */
   record KillScriptAnswered(LinkId link, long attempt) implements Event, OfConnection {}
 
-  /** The answer to {@link LinkRequest.ReadFsync}; empty when it was an error. */
-  record FsyncRead(LinkId link, long attempt, Optional<Boolean> isAlways)
+  /** The answer to {@link LinkRequest.ReadFileSettings}; empty when it was an error. */
+  record FileSettingsRead(LinkId link, long attempt, Optional<FileSettings> settings)
+      implements Event, OfConnection {}
+
+  /** The answer to {@link LinkRequest.RewriteFile}. */
+  record FileRewriteAnswered(LinkId link, long attempt, boolean isRefused)
       implements Event, OfConnection {}
 
   /** The answer to {@link LinkRequest.ReadGuard}; empty when it was an error. */

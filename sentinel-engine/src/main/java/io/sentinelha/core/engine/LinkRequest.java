@@ -34,7 +34,7 @@ public sealed interface LinkRequest
         LinkRequest.RemoveMember,
         LinkRequest.SendRemovals,
         LinkRequest.TellRole,
-        LinkRequest.ReadFsync,
+        LinkRequest.ReadFileSettings,
         LinkRequest.SendSummary,
         LinkRequest.CloseBarriers,
         LinkRequest.SetEvictionPolicy,
@@ -43,7 +43,8 @@ public sealed interface LinkRequest
         LinkRequest.SetConfig,
         LinkRequest.SaveConfig,
         LinkRequest.DisconnectReplicas,
-        LinkRequest.ReadUserSource {
+        LinkRequest.ReadUserSource,
+        LinkRequest.RewriteFile {
 
   /** Whether the node then writes its running settings to its configuration file. */
   default boolean rewritesConfig() {
@@ -147,8 +148,16 @@ public sealed interface LinkRequest
   /** Read the node's min-replicas settings. */
   record ReadGuard() implements LinkRequest {}
 
-  /** Read the node's appendfsync. */
-  record ReadFsync() implements LinkRequest {}
+  /** Read the node's {@link FileSettings}. */
+  record ReadFileSettings() implements LinkRequest {}
+
+  /**
+   * Rewrite the node's append-only file. Answered by {@code FileRewriteAnswered}.
+   *
+   * @param isRestart whether a stopped file is turned on, which takes no writes until the rewrite
+   *     ends. That closes the other connections, so that a peer's late restart cannot follow
+   */
+  record RewriteFile(boolean isRestart) implements LinkRequest {}
 
   /** Set the node's min-replicas settings. */
   record SetGuard(Guard guard) implements LinkRequest {}

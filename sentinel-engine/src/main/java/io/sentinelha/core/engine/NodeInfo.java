@@ -437,14 +437,16 @@ public record NodeInfo(
       boolean hasWrites =
           count("aof_current_size") > base || count("rdb_changes_since_last_save") > 0;
       AofState.Content found = hasWrites ? AofState.Content.WRITES : AofState.Content.BASE_ONLY;
-      long received = count("total_net_repl_input_bytes");
-      OptionalLong offset = number(text("slave_read_repl_offset"));
+      OptionalLong received = number(text("total_net_repl_input_bytes"));
+      // A master has received nothing since its promotion.
+      long offset = number(text("slave_read_repl_offset")).orElse(count("second_repl_offset") - 1);
       return new AofState(
           hasLoadedAof() ? found : AofState.Content.NO_FILE,
           flag("aof_rewrite_in_progress") || flag("aof_rewrite_scheduled"),
-          received > 0 && offset.isPresent()
-              ? OptionalLong.of(received - offset.getAsLong())
-              : OptionalLong.empty());
+          count("aof_rewrites"),
+          text("aof_last_bgrewrite_status").equals("err"),
+          received,
+          received.orElse(0) - offset);
     }
 
     private long count(String key) {

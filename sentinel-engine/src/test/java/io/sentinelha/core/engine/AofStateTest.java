@@ -2,7 +2,6 @@ package io.sentinelha.core.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -44,12 +43,26 @@ final class AofStateTest {
 
   @Test
   void onlyAFullSyncMovesTheMark() {
-    assertThat(mark(1342, 1073)).isEqualTo(mark(2392, 2123)).isNotEqualTo(mark(2662, 2123));
-    assertThat(parse("slave_read_repl_offset:5").syncMark()).isEmpty();
+    assertThat(replica(2392, 2123).mayHaveSyncedSince(replica(1342, 1073))).isFalse();
+    assertThat(replica(2662, 2123).mayHaveSyncedSince(replica(1342, 1073))).isTrue();
   }
 
-  private static OptionalLong mark(int received, int offset) {
-    return parse("total_net_repl_input_bytes:" + received + " slave_read_repl_offset:" + offset)
-        .syncMark();
+  @Test
+  void neitherAPromotionNorAFenceLooksLikeAFullSync() {
+    AofState master = parse("total_net_repl_input_bytes:42510 second_repl_offset:102974");
+
+    assertThat(master.mayHaveSyncedSince(replica(21960, 82423))).isFalse();
+    assertThat(replica(42510, 103023).mayHaveSyncedSince(master)).isFalse();
+  }
+
+  @Test
+  void redis6CannotRuleOutAFullSync() {
+    AofState state = parse("slave_read_repl_offset:5");
+
+    assertThat(state.mayHaveSyncedSince(state)).isTrue();
+  }
+
+  private static AofState replica(int received, int offset) {
+    return parse("total_net_repl_input_bytes:" + received + " slave_read_repl_offset:" + offset);
   }
 }

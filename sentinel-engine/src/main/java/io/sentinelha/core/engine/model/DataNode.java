@@ -295,7 +295,7 @@ public final class DataNode {
       witness.processSeen(!before.runId().isEmpty(), ctx.now);
       file.processSeen();
     }
-    file.reported(reply.keyStats().aof());
+    file.reported(reply);
     if (!info.replicatesFrom().equals(before.replicatesFrom())) {
       role.followsSince = info.receivedAt();
     }
@@ -397,6 +397,7 @@ public final class DataNode {
     scheduleInfo();
     pendingInfos = 0;
     fence.connectionRenewed();
+    file.connectionRenewed();
     guardPoll.readAt = EngineTime.NEVER;
     guardPoll.inFlight = false;
     syncDelay.reset();

@@ -46,7 +46,9 @@ record CopyStep(EngineContext ctx, MonitoredMaster master) {
           .abort(
               EventName.ABORT_NO_GOOD_SLAVE,
               ctx.announced(source.address)
-                  + " has later writes, but is not allowed to be the master, so "
+                  + " has later writes, but "
+                  + (source.file.isFailing() ? "cannot rewrite its append-only file" : "is not allowed to be the master")
+                  + ", so "
                   + ctx.announced(target.address)
                   + " copies them first");
     }
@@ -62,7 +64,7 @@ record CopyStep(EngineContext ctx, MonitoredMaster master) {
     boolean isNeeded =
         !(new Successor(facts).decide() instanceof Decision.Promote)
             && sources.stream()
-                .anyMatch(source -> !facts.eligible().contains(ReplicaSets.name(source)));
+                .anyMatch(s -> s.file.isFailing() || !facts.eligible().contains(ReplicaSets.name(s)));
     if (isNeeded) {
       master.nodes().forEach(node -> node.pollInfo(Timings.DECISION_POLL));
     }

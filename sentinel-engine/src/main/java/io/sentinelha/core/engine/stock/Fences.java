@@ -72,9 +72,7 @@ record Fences(EngineContext ctx, MonitoredMaster master) {
       return;
     }
     node.task.replicaOfTarget = Optional.empty(); // A refusal must not repeat an earlier REPLICAOF.
-    if (node == master.node()) {
-      node.send(new LinkRequest.ReadFsync());
-    }
+    new FileRepair(ctx, master, node).readSettings();
     boolean abortsFailover = new RoleCommands(ctx, master).abortsFailover(node);
     node.send(
         new LinkRequest.ChangeRole(
