@@ -112,15 +112,15 @@ final class StockMutationTest {
             "aMasterConfirmsNothingWhenThePauseOfASwitchoverExpires"),
         mutation(
             "a complete file is passed over",
-            "engine.stock.GroupFacts",
-            "&& node.file.syncsEveryWrite",
-            "&& false",
+            "engine.model.FileState",
+            "? Server.File.COMPLETE",
+            "? Server.File.PARTIAL",
             "aCompleteFileIsPreferredToAWitnessThatMayLag"),
         mutation(
             "any file counts as complete",
-            "engine.stock.GroupFacts",
-            "&& node.file.syncsEveryWrite",
-            "",
+            "engine.model.FileState",
+            "return settings.syncsEveryWrite() &&",
+            "return",
             "anOperatorChoosesBetweenAWitnessAndAFileThatMayBeShort"),
         mutation(
             "a new supervisor trusts its list",
@@ -234,6 +234,24 @@ final class StockMutationTest {
             "&& !isRewriting(server)",
             "",
             "StockFilesTest#allServersCrashSoonAfterAFullSyncAndAFailover"),
+        mutation(
+            "a stopped file is no file",
+            "engine.model.FileState",
+            "return Defect.STOPPED;",
+            "return Defect.NONE;",
+            "StockFileRepairTest#aReplicaWithAStoppedFileIsPassedOver"),
+        mutation(
+            "a snapshot of the dual channel is a complete file",
+            "engine.model.FileState",
+            "? Defect.GAP",
+            "? Defect.NONE",
+            "StockFileRepairTest#theWritesThatTheDualChannelLeftOutSurviveAPowerCut"),
+        mutation(
+            "a failed rewrite is awaited",
+            "quorum.stock.Successor",
+            "!= Server.File.FAILING",
+            "!= null",
+            "StockFileRepairTest#aReplicaWhoseRewriteFailsPassesOnItsWrites"),
         mutation(
             "a file without keys is a new disk",
             "engine.stock.GroupFacts",

@@ -87,7 +87,7 @@ record GroupFacts(EngineContext ctx, MonitoredMaster master) {
         node.info().linkedUntil() == EngineTime.NEVER && isWitness,
         isEmptied ? Server.Content.BLANK : content(node),
         isEmptied ? 0 : node.data().keys().orElse(0),
-        file(node),
+        node.file.state(),
         node.skips.mayLackWrites(),
         new Histories(master).stoppedAt(node));
   }
@@ -99,22 +99,11 @@ record GroupFacts(EngineContext ctx, MonitoredMaster master) {
   }
 
   private static Server.Content content(DataNode node) {
-    return switch (node.data().hasKeys()
-        ? AofState.Content.WRITES
-        : node.data().stats().aof().content()) {
+    return switch (node.data().hasKeys() ? AofState.Content.WRITES : node.file.content()) {
       case WRITES -> Server.Content.DATA;
       case BASE_ONLY -> Server.Content.UNCLEAR;
       case NO_FILE -> Server.Content.BLANK;
     };
-  }
-
-  private static Server.File file(DataNode node) {
-    if (node.file.awaitsRewrite()) {
-      return Server.File.REWRITING;
-    }
-    return node.data().stats().isAppendOnly() && node.file.syncsEveryWrite
-        ? Server.File.COMPLETE
-        : Server.File.PARTIAL;
   }
 
   DataNode node(String name) {

@@ -3,7 +3,6 @@ package io.sentinelha.core.engine.stock;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.EventName;
-import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.failover.FailoverAbort;
@@ -43,15 +42,15 @@ public record StockListener(EngineContext ctx, MonitoredMaster master) implement
     } else if (isNewProcess) {
       master.current().scheduleInfo(); // It shows how far the new process must catch up.
     }
-    if (node != master.current() && node.file.awaitsRewrite() && node.link.canSend(1)) {
-      node.send(new LinkRequest.ReadFsync());
-    }
+    new FileRepair(ctx, master, node).infoReceived();
   }
 
   @Override
   public void nodeReplied(DataNode node, Event.OfConnection reply) {
-    if (reply instanceof Event.FsyncRead e) {
-      e.isAlways().ifPresent(isAlways -> node.file.syncsEveryWrite = isAlways);
+    if (reply instanceof Event.FileSettingsRead e) {
+      new FileRepair(ctx, master, node).settingsRead(e.settings());
+    } else if (reply instanceof Event.FileRewriteAnswered e) {
+      node.file.repairAnswered(e.isRefused());
     } else if (reply instanceof Event.BarriersClosed e) {
       new ReplicaSetSettling(ctx, master).barriersClosed(node, e.error());
     }
@@ -69,6 +68,11 @@ public record StockListener(EngineContext ctx, MonitoredMaster master) implement
   @Override
   public void summaryReceived(Event.SummaryReceived request) {
     new GroupSummaries(ctx, master).received(request);
+  }
+
+  @Override
+  public boolean awaitsInfo(DataNode node) {
+    return master.settings().isLossless() && node.file.awaitsRewrite();
   }
 
   @Override
