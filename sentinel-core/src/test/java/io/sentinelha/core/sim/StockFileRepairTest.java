@@ -2,12 +2,14 @@ package io.sentinelha.core.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.EngineReply;
 import io.sentinelha.core.sim.SimulatedDataServer.StartupData;
 import io.sentinelha.quorum.stock.Obstacle;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Append-only files that a full sync has left incomplete, and that no server repairs by itself. */
@@ -165,6 +167,22 @@ final class StockFileRepairTest {
   }
 
   @Test
+  void aMemberWhoseRewriteFailsIsInTheSetOnlyWhileWritesDependOnIt() {
+    failRewriteOf(second);
+    awaitMembers(first, third);
+
+    third.kill();
+    awaitMembers(first, second);
+    group.writes.writeUntilAcknowledged(first);
+
+    third.restart();
+    awaitMembers(first, third);
+
+    second.aof.failsUntil = world.scheduler.now();
+    awaitMembers(first, second, third);
+  }
+
+  @Test
   void theGroupWaitsIfEveryRewriteFails() {
     failRewriteOf(second);
     failRewriteOf(third);
@@ -177,6 +195,11 @@ final class StockFileRepairTest {
 
     world.runUntil("the repaired replica takes over", third::isMaster, 15_000);
     group.assertRecovers();
+  }
+
+  private void awaitMembers(SimulatedDataServer... servers) {
+    List<Endpoint> members = Stream.of(servers).map(server -> server.address).toList();
+    world.runUntil("the set is " + members, () -> group.stock().members().equals(members), 15_000);
   }
 
   private void killMasterDuringLoadOf(SimulatedDataServer... replicas) {

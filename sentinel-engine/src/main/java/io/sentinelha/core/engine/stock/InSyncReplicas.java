@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Judges by the master's INFO which replica set the group should have. A replica that only the
@@ -73,10 +74,11 @@ record InSyncReplicas(EngineContext ctx, MonitoredMaster master) {
     }
     int confirmations = peers.ownConfirmations();
     ServerSet present = sets.confirming();
-    // A replica joins before it has rewritten its file only if the writes depend on it.
+    // A replica joins before its rewrite ends, or stays if that fails, only if writes depend on it.
     List<DataNode> complete =
         all().stream()
             .filter(n -> present.contains(ReplicaSets.name(n)) || !n.file.awaitsRewrite())
+            .filter(n -> !n.file.isFailing())
             .toList();
     List<DataNode> inSync = complete.size() < confirmations ? all() : complete;
     return Optional.of(
@@ -92,9 +94,11 @@ record InSyncReplicas(EngineContext ctx, MonitoredMaster master) {
     long limit =
         Math.max(SHORTEST_ABSENCE, DOWN_AFTERS_TO_LEAVE * master.settings().downAfterMillis());
     long readAt = master.current().info().receivedAt();
-    return master.stock.absentSince.entrySet().stream()
-        .filter(absent -> readAt - absent.getValue() >= limit)
-        .map(absent -> absent.getKey().toString())
+    return Stream.concat(
+            master.stock.absentSince.entrySet().stream()
+                .filter(absent -> readAt - absent.getValue() >= limit)
+                .map(absent -> absent.getKey().toString()),
+            all().stream().filter(n -> n.file.isFailing()).map(ReplicaSets::name))
         .collect(Collectors.toSet());
   }
 
