@@ -86,7 +86,7 @@ requirepass "${REDISCLI_AUTH}"
 masteruser replication
 masterauth "${REPLICATION_PASSWORD}"
 user replication on ">${REPLICATION_PASSWORD}" +psync +sync +replconf +ping
-user supervisor on ">${SUPERVISOR_PASSWORD}" &__sentinel__:hello +ping +info +publish +subscribe +multi +exec +client|setname +client|list +config|get +acl|list +acl|cat +slaveof +client|pause +client|unpause +client|kill +config|set +config|rewrite +script|kill +failover{{ if include "ha.isBundled" . }} +replication{{ end }}
+user supervisor on ">${SUPERVISOR_PASSWORD}" &__sentinel__:hello +ping +info +publish +subscribe +multi +exec +client|setname +client|list +config|get +acl|list +acl|cat +bgrewriteaof +slaveof +client|pause +client|unpause +client|kill +config|set +config|rewrite +script|kill +failover{{ if include "ha.isBundled" . }} +replication{{ end }}
 user proxy on ">${PROXY_PASSWORD}" &__sentinel__:barrier +ping +info +command +script|load +client|unblock +publish +wait
 {{- else }}
 masterauth "${REDISCLI_AUTH}"

@@ -113,7 +113,8 @@ final class ViewFixtures {
         true,
         Optional.empty(),
         Optional.empty(),
-        StockMemory.NONE);
+        StockMemory.NONE,
+        List.of());
   }
 
   private static NodeView node(int port, Role role, long downSince) {

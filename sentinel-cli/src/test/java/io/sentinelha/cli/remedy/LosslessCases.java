@@ -231,19 +231,15 @@ final class LosslessCases {
     }
   }
 
-  @Ends(PERSISTENCE_WEAK)
-  static void weakenedAppendOnlyFile(RemedyGroup group) throws Exception {
+  @Ends(LOSSLESS_INACTIVE)
+  static void untrustedAppendOnlyFile(RemedyGroup group) throws Exception {
+    group.useSupervisorUser();
     group.serverLines.addAll(
-        List.of(
-            "appendonly yes",
-            "appendfsync always",
-            "no-appendfsync-on-rewrite yes",
-            "aof-use-rdb-preamble no"));
+        List.of("appendonly yes", "appendfsync always", "no-appendfsync-on-rewrite yes"));
     group.start();
-    assertThat(group.attempt("doctor").out()).doesNotContain("no-appendfsync-on-rewrite");
+    group.onServers("ACL SETUSER supervisor -config|set");
     group.set("write-safety lossless");
-    group.see(PERSISTENCE_WEAK, "no-appendfsync-on-rewrite").asNote().paste();
-    group.see(PERSISTENCE_WEAK, "aof-use-rdb-preamble").paste();
+    group.see(LOSSLESS_INACTIVE, "cannot run CONFIG SET").paste();
   }
 
   @Ends(PROXY_REFUSED)

@@ -19,7 +19,7 @@ public enum StandardUser {
   REPLICATION("+psync +sync +replconf +ping", ""),
   SUPERVISOR(
       "&__sentinel__:hello +ping +info +publish +subscribe +multi +exec +client|setname"
-          + " +client|list +config|get +acl|list +acl|cat "
+          + " +client|list +config|get +acl|list +acl|cat +bgrewriteaof "
           + Arrays.stream(NodePermission.values())
               .map(permission -> "+" + permission.aclName())
               .collect(joining(" ")),

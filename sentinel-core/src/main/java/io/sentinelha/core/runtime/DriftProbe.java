@@ -17,7 +17,6 @@ import io.sentinelha.core.status.nodeconfig.DriftFindings.NodeReplies;
 import io.sentinelha.core.status.nodeconfig.RefusedReadings;
 import io.sentinelha.core.status.nodeconfig.RefusedReadings.Refusal;
 import io.sentinelha.core.status.nodeconfig.SettingDrift.NodeSettings;
-import io.sentinelha.core.status.nodeconfig.WeakenedAof;
 import io.sentinelha.quorum.snapshot.ServerVersion;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -203,7 +202,7 @@ final class DriftProbe {
             true,
             answered::add,
             onFailure,
-            (master, replicas) -> judge(group, drift, master, replicas))
+            drift::findings)
         .thenAccept(findings ->
             results.put(
                 group.name(),
@@ -228,15 +227,6 @@ final class DriftProbe {
     answered.removeIf(
         query -> group.nodes().map(NodeView::address).noneMatch(query.node()::equals));
     return answered;
-  }
-
-  private static List<Finding> judge(
-      PrimaryView group, DriftFindings drift, NodeReplies master, List<NodeReplies> replicas) {
-    List<Finding> found = new ArrayList<>(drift.findings(master, replicas));
-    if (group.stock().isPresent()) {
-      found.addAll(WeakenedAof.of(drift.commands(), master, replicas));
-    }
-    return found;
   }
 
   /** The last findings, unless the running nodes or the accepted differences have changed since. */

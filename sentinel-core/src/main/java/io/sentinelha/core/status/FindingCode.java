@@ -378,7 +378,7 @@ public enum FindingCode {
   LOSSLESS_INACTIVE(
       Section.SETUP,
       "`write-safety` asks for guarantees that are not in effect.",
-      "Let all replicas connect, and keep `sync-requires-term` on. For `linearizable`, run the bundled server on every node."),
+      "Let all replicas connect, keep `sync-requires-term` on, and allow any command that it names. For `linearizable`, run the bundled server on every node."),
   LOSSLESS_NO_WAIT(
       Section.SETUP,
       "A lossless group of Redis or Valkey has no proxy, or one that acknowledges writes too early. It is only a note if the supervisor has never seen a proxy of the group.",
@@ -402,7 +402,7 @@ public enum FindingCode {
   PERSISTENCE_WEAK(
       Section.SETUP,
       "In a lossless group, a restart or reboot of a node counts as a loss of its data.",
-      "Set `appendonly yes` and `appendfsync always` there, or correct the setting that it names."),
+      "Set `appendonly yes` and `appendfsync always` there."),
   ZONE_MAJORITY(
       Section.SETUP,
       "One zone holds so many supervisors that the others could not fail over without it.",

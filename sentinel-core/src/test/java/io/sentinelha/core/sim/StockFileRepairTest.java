@@ -108,6 +108,8 @@ final class StockFileRepairTest {
       replica.aof.refusesRewrite = true;
       restartAndSync(replica);
     }
+    assertThat(group.status())
+        .contains("not-in-effect", "cannot run BGREWRITEAOF on 10.0.0.2:6379, 10.0.0.3:6379");
     first.kill();
 
     world.runUntil("a replica takes over", () -> second.isMaster() || third.isMaster(), 3_000);
@@ -116,6 +118,8 @@ final class StockFileRepairTest {
   @Test
   void aFileIsNotTrustedIfConfigIsDenied() {
     first.config.isDenied = true;
+    world.run(11_000);
+    assertThat(group.status()).contains("not-in-effect", "cannot run CONFIG GET on 10.0.0.1:6379");
     group.writeWithout(first, third);
     List.of(first, second).forEach(SimulatedHost::kill);
     List.of(first, second).forEach(SimulatedHost::restart);
@@ -135,6 +139,7 @@ final class StockFileRepairTest {
     assertThat(second.config.saved())
         .isEqualTo(Map.of(NO_FSYNC, "no", "aof-use-rdb-preamble", "yes"));
     assertThat(third.config.running()).containsEntry(NO_FSYNC, "yes");
+    assertThat(group.status()).doesNotContain("cannot run");
   }
 
   @Test

@@ -21,7 +21,11 @@ public record StockView(
     boolean isMasterCertain,
     Optional<String> whyMembersStay,
     Optional<Wait> outage,
-    StockMemory memory) {
+    StockMemory memory,
+    List<UntrustedFile> untrustedFiles) {
+
+  /** An append-only file that the supervisors may not check or repair. */
+  public record UntrustedFile(Endpoint server, String refusedCommand) {}
 
   /** How many more members may fail at once, the master included, without stopping a failover. */
   public int toleratedFailures() {

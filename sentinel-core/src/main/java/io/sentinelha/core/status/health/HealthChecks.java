@@ -64,6 +64,7 @@ public final class HealthChecks {
     found.addAll(ClientLimits.ofNodes(facts));
     found.addAll(LoopbackFindings.notes(facts));
     found.addAll(RewriteFindings.of(facts));
+    found.addAll(UntrustedFileFindings.of(facts));
     found.addAll(RedisSentinelLosses.of(facts));
     found.addAll(ZoneFindings.of(facts.view(), master, facts.commands()));
     found.addAll(ofLink(facts));

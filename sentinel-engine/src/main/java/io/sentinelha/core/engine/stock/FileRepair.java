@@ -3,6 +3,7 @@ package io.sentinelha.core.engine.stock;
 import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.FileSettings;
 import io.sentinelha.core.engine.LinkRequest;
+import io.sentinelha.core.engine.StockView;
 import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.context.EngineTime;
@@ -11,6 +12,7 @@ import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.quorum.stock.Decision;
 import io.sentinelha.quorum.stock.Obstacle;
 import io.sentinelha.quorum.stock.Successor;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -19,6 +21,15 @@ import java.util.Optional;
  * operator has turned off.
  */
 record FileRepair(EngineContext ctx, MonitoredMaster master, DataNode node) {
+
+  static List<StockView.UntrustedFile> untrustedFiles(EngineContext ctx, MonitoredMaster master) {
+    return master.nodes().stream()
+        .filter(DataNode::isReachable)
+        .flatMap(node ->
+            node.file.refusedCommand().stream()
+                .map(command -> new StockView.UntrustedFile(ctx.announced(node.address), command)))
+        .toList();
+  }
 
   void infoReceived() {
     long askedAt = node.file.askedAt;

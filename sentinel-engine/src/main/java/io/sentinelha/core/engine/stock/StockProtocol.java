@@ -104,7 +104,8 @@ public final class StockProtocol extends ReplicaOfProtocol {
             new PeerReports(master).mayBeCertain(),
             replicas.whyMembersStay(),
             facts.flatMap(now -> verdicts.waitOf(new Successor(now).decide(), now)),
-            master.stock.memory));
+            master.stock.memory,
+            FileRepair.untrustedFiles(ctx, master)));
   }
 
   /** A proof decides, and the fences must not wait. */
