@@ -9,12 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import tools.jackson.databind.JsonNode;
 
 /** Executes one {@link ReplicaSetFault}, from a complete replica set to a complete replica set. */
 final class ReplicaSetFaultInjector {
 
-  private static final int WRITES = 20;
   private static final int FLAPS = 4;
   private static final Duration FOREIGN_WINDOW = Duration.ofSeconds(1);
 
@@ -129,7 +127,7 @@ final class ReplicaSetFaultInjector {
     for (int i = 0; i < FLAPS; i++) {
       group.filter().partition(List.of(replica), List.of(master));
       Thread.sleep(random.nextInt(longest));
-      run.awaitWrites(WRITES);
+      run.awaitWrites(ReplicaSetWait.WRITES);
       group.reconnect();
       Thread.sleep(random.nextInt(longest / 2));
     }
@@ -177,26 +175,7 @@ final class ReplicaSetFaultInjector {
     return FaultRound.pick(random, group.serversExcept(run.awaitMaster()));
   }
 
-  /** A restart counts against the promise until this returns. */
   private void awaitMembers() throws InterruptedException {
-    run.awaitWrites(WRITES);
-    CheckerRun.requireInTime(
-        this::allAreMembers, "the replica set does not consist of the running servers");
-    run.awaitWrites(WRITES);
-  }
-
-  private boolean allAreMembers() throws IOException {
-    int count = running().size();
-    for (GroupProcess server : running()) {
-      String status = RespClient.text(group.supervisorBeside(server).call("SENTINEL", "STATUS"));
-      JsonNode set = JsonOutput.parse(status).findPath("replicaSet");
-      if (set.path("members").size() != count
-          || set.path("inSync").asInt(0) != count
-          || !server.info("aof_rewrite_scheduled").equals("0")
-          || !server.info("aof_rewrite_in_progress").equals("0")) {
-        return false;
-      }
-    }
-    return true;
+    new ReplicaSetWait(run, running()).await();
   }
 }
