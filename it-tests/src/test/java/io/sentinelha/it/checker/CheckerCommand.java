@@ -53,7 +53,8 @@ public final class CheckerCommand {
     STALE_REPLICA,
     HIDDEN_MASTER,
     MEMBER_FAULTS,
-    LOST_DATA
+    LOST_DATA,
+    OPERATOR
   }
 
   enum ServerKind {
@@ -102,7 +103,7 @@ public final class CheckerCommand {
               names = "--schedule",
               defaultValue = "random",
               description =
-                  "random, split-brain, partition, stale-replica, hidden-master, member-faults or lost-data.")
+                  "random, split-brain, partition, stale-replica, hidden-master, member-faults, lost-data or operator.")
           ScheduleName name,
       @Option(
               names = "--minutes",
@@ -135,7 +136,10 @@ public final class CheckerCommand {
         !redis || !(guarded || proxies), "--redis cannot be combined with --guarded or --proxies");
     requireUsage(
         proxies || !(name == ScheduleName.LOST_DATA || proxied.isUsed()),
-        "--schedule lost-data, --server, --machines, --newer-server, --init and --saved-roles need --proxies");
+        "--schedule lost-data, --server, --directive, --machines, --newer-server, --init and --saved-roles need --proxies");
+    requireUsage(
+        name != ScheduleName.OPERATOR || (proxies && !guarded && !proxied.keepsRoles),
+        "--schedule operator needs --proxies, without --guarded or --saved-roles");
     proxied.error(guarded).ifPresent(text -> requireUsage(false, text));
     requireUsage(
         !proxies || level == ConsistencyLevel.LOSSLESS,
@@ -165,6 +169,7 @@ public final class CheckerCommand {
           case HIDDEN_MASTER -> ScriptedSchedules::hiddenMaster;
           case MEMBER_FAULTS -> ScriptedSchedules::memberFaults;
           case LOST_DATA -> new LostDataSchedule(seed, length);
+          case OPERATOR -> run -> OperatorRoundInjector.executeEach(run, seed);
         };
     String title =
         "%s, %s, %s"

@@ -12,10 +12,13 @@ import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -40,6 +43,10 @@ final class CheckerRun {
     void execute(CheckerRun run) throws IOException, InterruptedException;
   }
 
+  interface Step {
+    void run() throws IOException, InterruptedException;
+  }
+
   /**
    * The analysis of a run.
    *
@@ -59,6 +66,10 @@ final class CheckerRun {
   private final OperationLog log = new OperationLog();
   private final HealthyPeriods healthyPeriods = new HealthyPeriods();
   private final List<String> failures = new ArrayList<>();
+  private final ReadWriteLock clients = new ReentrantReadWriteLock();
+
+  /** The final lists of the keys that the schedule has deleted. */
+  private final Map<String, List<Long>> closedLists = new HashMap<>();
 
   private CheckerRun(GroupSpec spec, NamespaceGroup group, Consumer<String> progress) {
     this.spec = spec;
@@ -79,7 +90,7 @@ final class CheckerRun {
       group.start(spec, directory);
       CheckerRun run = new CheckerRun(spec, group, progress);
       run.runWorkload(schedule);
-      OperationHistory history = run.log.toHistory(run.readFinalLists());
+      OperationHistory history = run.log.toHistory(run.readLists(run.closedLists));
       HistoryReport report = HistoryAnalyzer.analyze(history);
       save(history, report, directory.resolve("history.txt"));
       return new RunResult(report, List.copyOf(run.failures));
@@ -87,7 +98,7 @@ final class CheckerRun {
   }
 
   private void runWorkload(FaultSchedule schedule) throws IOException, InterruptedException {
-    try (ClientWorkload workload = new ClientWorkload(log, spec.deployment())) {
+    try (ClientWorkload workload = new ClientWorkload(log, spec.deployment(), clients.readLock())) {
       workload.start(group);
       try {
         awaitWrites(WARM_UP_WRITES);
@@ -101,8 +112,36 @@ final class CheckerRun {
     }
   }
 
-  private Map<String, List<Long>> readFinalLists() throws InterruptedException {
-    Map<String, List<Long>> lists = new HashMap<>();
+  /** Runs a step while no client has an operation under way. */
+  void withoutClients(Step step) throws IOException, InterruptedException {
+    clients.writeLock().lock();
+    try {
+      step.run();
+    } finally {
+      clients.writeLock().unlock();
+    }
+  }
+
+  /** Takes the present lists as final, so that they may be deleted. No client may be running. */
+  void closeLists() throws InterruptedException {
+    closedLists.putAll(readLists(closedLists));
+    log.moveToNewKey();
+  }
+
+  /** A write without a reply may still have arrived after the deletion, but no earlier one. */
+  void requireClosedListsAreGone() throws InterruptedException {
+    Map<String, List<Long>> present = readLists(Map.of());
+    closedLists.entrySet().stream()
+        .filter(
+            list -> !Collections.disjoint(list.getValue(), present.getOrDefault(list.getKey(), List.of())))
+        .findFirst()
+        .ifPresent(list -> fail("an acknowledged FLUSHALL was undone: " + list.getKey() + " is back"));
+  }
+
+  /** Adds the master's lists of all other keys to these. */
+  private Map<String, List<Long>> readLists(Map<String, List<Long>> known)
+      throws InterruptedException {
+    Map<String, List<Long>> lists = new HashMap<>(known);
     if (!Polling.until(STUCK_TIMEOUT, () -> readAllOnMaster(lists))) {
       throw new IllegalStateException("no master answers the final read");
     }

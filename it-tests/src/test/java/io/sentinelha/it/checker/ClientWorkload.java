@@ -10,6 +10,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
@@ -28,13 +29,16 @@ final class ClientWorkload implements AutoCloseable {
 
   private final OperationLog log;
   private final Deployment deployment;
+  private final Lock operations;
   private final Duration interval;
   private final Duration retryInterval;
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final List<Future<?>> clients = new ArrayList<>();
   private volatile boolean stopped;
 
-  ClientWorkload(OperationLog log, Deployment deployment) {
+  /** The clients hold the lock during each operation. */
+  ClientWorkload(OperationLog log, Deployment deployment, Lock operations) {
+    this.operations = operations;
     this.log = log;
     this.deployment = deployment;
     this.interval = deployment.clientInterval();
@@ -86,7 +90,7 @@ final class ClientWorkload implements AutoCloseable {
   private void runConnection(GroupProcess server, boolean pinned, ClientStep step) {
     try (ListClient client = new ListClient(server, log)) {
       while (!stopped) {
-        boolean succeeded = step.run(client);
+        boolean succeeded = runStep(step, client);
         if (!succeeded && !pinned) {
           return;
         }
@@ -95,6 +99,15 @@ final class ClientWorkload implements AutoCloseable {
     } catch (IOException e) {
       // Expected under faults. An append in flight is logged as indeterminate; the caller
       // reconnects.
+    }
+  }
+
+  private boolean runStep(ClientStep step, ListClient client) throws IOException {
+    operations.lock();
+    try {
+      return step.run(client);
+    } finally {
+      operations.unlock();
     }
   }
 

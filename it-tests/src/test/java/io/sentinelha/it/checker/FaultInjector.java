@@ -57,7 +57,7 @@ final class FaultInjector implements AutoCloseable {
   /**
    * Compound and simple rounds in turns, until the time is up. A {@link MemberFault} follows each
    * pair on bundled servers, and a {@link ReplicaSetFault} on stock servers that start without a
-   * role.
+   * role. There, an {@link OperatorRound} also precedes each pair.
    */
   static FaultSchedule randomSchedule(long seed, Duration length) {
     return run -> {
@@ -66,6 +66,9 @@ final class FaultInjector implements AutoCloseable {
       try (FaultInjector injector = new FaultInjector(run, failoverWait(run))) {
         for (int number = 1; run.now() < end; number++) {
           run.report("round " + number);
+          if (number % 2 == 1 && run.spec().deployment().startsWithoutRole()) {
+            OperatorRoundInjector.execute(run, OperatorRound.draw(random, number == 1));
+          }
           injector.execute(
               number % 2 == 0 ? FaultRound.drawSimple(random) : FaultRound.drawCompound(random));
           if (number % 2 == 0 && run.spec().implementation() instanceof Implementation.SentinelHa) {

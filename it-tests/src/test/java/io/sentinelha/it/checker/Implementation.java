@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The programs under test: how to start and configure a data server and a supervisor. The defaults
@@ -83,17 +84,19 @@ sealed interface Implementation {
    * redis-server behind proxies that wait for replicas, as the durability page sets it up.
    *
    * @param newerServer the program of the fifth server, if that has been upgraded
+   * @param directives further lines of every server's configuration
    */
   record ProxiedRedis(
       Path launcher,
       String server,
       Optional<String> newerServer,
       String writeSafety,
-      int confirmations)
+      int confirmations,
+      List<String> directives)
       implements Implementation {
 
     ProxiedRedis(Path launcher) {
-      this(launcher, "redis-server", Optional.empty(), "lossless", 1);
+      this(launcher, "redis-server", Optional.empty(), "lossless", 1, List.of());
     }
 
     @Override
@@ -142,7 +145,7 @@ sealed interface Implementation {
 
     @Override
     public List<String> serverDirectives(ConsistencyLevel level) {
-      return List.of("appendfsync always");
+      return Stream.concat(Stream.of("appendfsync always"), directives.stream()).toList();
     }
   }
 

@@ -24,6 +24,7 @@ final class OperationLog {
   private final Set<String> keys = new TreeSet<>();
   private final Map<String, Long> latestAcknowledgedStart = new HashMap<>();
   private final List<Predicate<Append>> exemptions = new ArrayList<>();
+  private long skippedKeys;
   private long lastValue;
   private int acknowledged;
 
@@ -32,9 +33,14 @@ final class OperationLog {
   }
 
   synchronized String currentKey() {
-    String key = "list:%05d".formatted(now() / KEY_LIFETIME.toNanos());
+    String key = "list:%05d".formatted(now() / KEY_LIFETIME.toNanos() + skippedKeys);
     keys.add(key);
     return key;
+  }
+
+  /** No later operation uses one of the present keys. */
+  synchronized void moveToNewKey() {
+    skippedKeys++;
   }
 
   synchronized List<String> keys() {

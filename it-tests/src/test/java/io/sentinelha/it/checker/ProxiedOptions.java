@@ -3,6 +3,8 @@ package io.sentinelha.it.checker;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
@@ -16,6 +18,12 @@ final class ProxiedOptions {
       defaultValue = "redis-server",
       description = "With --proxies: the redis-server or valkey-server, 7.0 or later.")
   String server = "redis-server";
+
+  @Option(
+      names = "--directive",
+      description =
+          "With --proxies: a further line of every server's configuration, such as 'loadmodule FILE'.")
+  List<String> directives = new ArrayList<>();
 
   @Option(
       names = "--machines",
@@ -49,14 +57,15 @@ final class ProxiedOptions {
   boolean isUsed() {
     return usesInit
         || keepsRoles
+        || !directives.isEmpty()
         || machines != NamespaceGroup.SIZE
         || newerServer.isPresent()
         || !server.equals("redis-server");
   }
 
   Optional<String> error(boolean isGuarded) {
-    if (usesInit && (isGuarded || keepsRoles)) {
-      return Optional.of("--init cannot be combined with --guarded or --saved-roles");
+    if (usesInit && (isGuarded || keepsRoles || !directives.isEmpty())) {
+      return Optional.of("--init cannot be combined with --guarded, --saved-roles or --directive");
     }
     if (machines != 3 && machines != 5) {
       return Optional.of("--machines must be 3 or 5");
@@ -69,7 +78,7 @@ final class ProxiedOptions {
 
   Implementation implementation(Path launcher, boolean isGuarded) {
     return new Implementation.ProxiedRedis(
-        launcher, server, newerServer, isGuarded ? "guarded" : "lossless", machines / 2);
+        launcher, server, newerServer, isGuarded ? "guarded" : "lossless", machines / 2, directives);
   }
 
   Deployment deployment(Path launcher, Path directory, boolean isGuarded) throws IOException {
