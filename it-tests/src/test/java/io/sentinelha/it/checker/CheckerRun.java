@@ -132,10 +132,11 @@ final class CheckerRun {
   void requireClosedListsAreGone() throws InterruptedException {
     Map<String, List<Long>> present = readLists(Map.of());
     closedLists.entrySet().stream()
-        .filter(
-            list -> !Collections.disjoint(list.getValue(), present.getOrDefault(list.getKey(), List.of())))
+        .filter(list ->
+            !Collections.disjoint(list.getValue(), present.getOrDefault(list.getKey(), List.of())))
         .findFirst()
-        .ifPresent(list -> fail("an acknowledged FLUSHALL was undone: " + list.getKey() + " is back"));
+        .ifPresent(
+            list -> fail("an acknowledged FLUSHALL was undone: " + list.getKey() + " is back"));
   }
 
   /** Adds the master's lists of all other keys to these. */

@@ -60,7 +60,8 @@ final class OperatorRoundInjector {
   /** RedisBloom replicates the commands that a full filter refuses. */
   private void failOnEveryServer() throws IOException, InterruptedException {
     GroupProcess master = run.awaitMaster();
-    if (RespClient.elements(master.call("COMMAND", "LIST", "FILTERBY", "PATTERN", "bf.add")).isEmpty()) {
+    if (RespClient.elements(master.call("COMMAND", "LIST", "FILTERBY", "PATTERN", "bf.add"))
+        .isEmpty()) {
       return;
     }
     GroupProcess proxy = group.proxies().get(master.index());

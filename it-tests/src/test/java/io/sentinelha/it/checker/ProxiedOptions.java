@@ -78,7 +78,12 @@ final class ProxiedOptions {
 
   Implementation implementation(Path launcher, boolean isGuarded) {
     return new Implementation.ProxiedRedis(
-        launcher, server, newerServer, isGuarded ? "guarded" : "lossless", machines / 2, directives);
+        launcher,
+        server,
+        newerServer,
+        isGuarded ? "guarded" : "lossless",
+        machines / 2,
+        directives);
   }
 
   Deployment deployment(Path launcher, Path directory, boolean isGuarded) throws IOException {

@@ -8,8 +8,8 @@ public sealed interface Decision {
   record Promote(String server, Proof proof) implements Decision {}
 
   /**
-   * The source has a proof, but is not eligible, or cannot rewrite its file. It feeds the target while it refuses writes,
-   * and then the leader fences both and decides again.
+   * The source has a proof, but is not eligible, or cannot rewrite its file. It feeds the target
+   * while it refuses writes, and then the leader fences both and decides again.
    */
   record Copy(String source, String target) implements Decision {}
 

@@ -192,7 +192,8 @@ final class SimulatedNode implements SimulatedParty {
     }
     if (request instanceof LinkRequest.ReadFileSettings) {
       // A rewrite can only delay the promotion, so the copy does not wait for its end.
-      return Optional.of(new Event.FileSettingsRead(send.link(), send.attempt(), Optional.of(FileSettings.NONE)));
+      return Optional.of(
+          new Event.FileSettingsRead(send.link(), send.attempt(), Optional.of(FileSettings.NONE)));
     }
     if (request instanceof LinkRequest.ReadGuard
         || request instanceof LinkRequest.ReadConfig

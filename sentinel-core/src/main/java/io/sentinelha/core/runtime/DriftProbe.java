@@ -197,12 +197,7 @@ final class DriftProbe {
           }
         };
     DriftFindings drift = drift(group, observed);
-    return compare(
-            group,
-            true,
-            answered::add,
-            onFailure,
-            drift::findings)
+    return compare(group, true, answered::add, onFailure, drift::findings)
         .thenAccept(findings ->
             results.put(
                 group.name(),

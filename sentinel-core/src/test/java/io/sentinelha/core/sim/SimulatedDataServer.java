@@ -877,9 +877,7 @@ public final class SimulatedDataServer extends SimulatedHost {
             hasLoaded ? KeyStats.Load.DATA : KeyStats.Load.NOTHING,
             isAppendOnly && !aof.isStopped(),
             hasSkippedCommands,
-            isAlwaysRedis && isAppendOnly
-                ? aof.state(world.scheduler.now())
-                : AofState.NONE,
+            isAlwaysRedis && isAppendOnly ? aof.state(world.scheduler.now()) : AofState.NONE,
             hasSkippedCommands ? 1 : 0,
             OptionalLong.empty(),
             memory.use(data.keys()),

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * Draws what keeps an append-only file from having its server's writes: rewrites that fail, diskless
- * loads that break off, and Valkey's dual channel. None of them restarts a server.
+ * Draws what keeps an append-only file from having its server's writes: rewrites that fail,
+ * diskless loads that break off, and Valkey's dual channel. None of them restarts a server.
  */
 final class StockFileFaults {
 

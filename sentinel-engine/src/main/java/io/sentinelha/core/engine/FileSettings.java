@@ -8,7 +8,8 @@ import java.util.List;
  *
  * @param syncsEveryWrite it has {@code appendonly yes} and {@code appendfsync always}. INFO does
  *     not show the first while a full sync has stopped the file
- * @param hasDualChannel Valkey then leaves the writes that arrive during a full sync out of the file
+ * @param hasDualChannel Valkey then leaves the writes that arrive during a full sync out of the
+ *     file
  * @param corrections the changes that such a file needs
  */
 public record FileSettings(

@@ -10,7 +10,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** Reports the append-only files of a lossless group that the supervisors may not check or repair. */
+/**
+ * Reports the append-only files of a lossless group that the supervisors may not check or repair.
+ */
 final class UntrustedFileFindings {
 
   private UntrustedFileFindings() {}
@@ -43,7 +45,8 @@ final class UntrustedFileFindings {
   private static Remedy remedy(RemedyCommands commands, String command) {
     String rule = "+" + command.toLowerCase(Locale.ROOT).replace(' ', '|');
     String user = commands.nodeLogin().user().orElse(AclRules.DEFAULT_USER);
-    String renamed = "if the command is renamed, give the supervisors that rename-command; otherwise ";
+    String renamed =
+        "if the command is renamed, give the supervisors that rename-command; otherwise ";
     // Any client may be the default user, and the settings hold passwords.
     return user.equals(AclRules.DEFAULT_USER)
         ? Remedy.of(renamed + "give them a user of their own that also has " + rule)

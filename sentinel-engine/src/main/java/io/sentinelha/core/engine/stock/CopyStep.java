@@ -47,7 +47,9 @@ record CopyStep(EngineContext ctx, MonitoredMaster master) {
               EventName.ABORT_NO_GOOD_SLAVE,
               ctx.announced(source.address)
                   + " has later writes, but "
-                  + (source.file.isFailing() ? "cannot rewrite its append-only file" : "is not allowed to be the master")
+                  + (source.file.isFailing()
+                      ? "cannot rewrite its append-only file"
+                      : "is not allowed to be the master")
                   + ", so "
                   + ctx.announced(target.address)
                   + " copies them first");
@@ -64,7 +66,8 @@ record CopyStep(EngineContext ctx, MonitoredMaster master) {
     boolean isNeeded =
         !(new Successor(facts).decide() instanceof Decision.Promote)
             && sources.stream()
-                .anyMatch(s -> s.file.isFailing() || !facts.eligible().contains(ReplicaSets.name(s)));
+                .anyMatch(
+                    s -> s.file.isFailing() || !facts.eligible().contains(ReplicaSets.name(s)));
     if (isNeeded) {
       master.nodes().forEach(node -> node.pollInfo(Timings.DECISION_POLL));
     }
