@@ -31,6 +31,11 @@ public record AofState(
   public static final AofState NONE =
       new AofState(Content.NO_FILE, false, 0, false, OptionalLong.empty(), 0);
 
+  /** CONFIG RESETSTAT clears the received bytes, but not an offset beyond that of a new process. */
+  public boolean mayEverHaveSynced() {
+    return received.orElse(0) > 0 || syncMark < -1;
+  }
+
   /** False only if the two replies of one process rule out a full sync between them. */
   public boolean mayHaveSyncedSince(AofState earlier) {
     return received.isEmpty()

@@ -56,6 +56,12 @@ final class AofStateTest {
   }
 
   @Test
+  void aResetOfTheStatisticsDoesNotLookLikeANewProcess() {
+    assertThat(replica(0, 1).mayEverHaveSynced()).isFalse();
+    assertThat(replica(0, 2123).mayEverHaveSynced()).isTrue();
+  }
+
+  @Test
   void redis6CannotRuleOutAFullSync() {
     AofState state = parse("slave_read_repl_offset:5");
 

@@ -70,7 +70,7 @@ public final class FileState {
     AofState aof = info.keyStats().aof();
     if (isSyncing || info.isSyncing() || aof.mayHaveSyncedSince(last)) {
       awaitsOwnRewrite = true;
-      lacksRewrite |= aof.received().orElse(0) > 0;
+      lacksRewrite |= aof.mayEverHaveSynced();
       hasBegunRewrite = false;
     } else {
       hasBegunRewrite |= aof.rewrites() > last.rewrites();
