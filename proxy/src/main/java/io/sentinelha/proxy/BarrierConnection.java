@@ -6,7 +6,6 @@ import io.sentinelha.proxy.net.AdminConnection;
 import io.sentinelha.proxy.net.Channels;
 import io.sentinelha.proxy.routing.Backend;
 import io.sentinelha.proxy.routing.Confirmers;
-import io.sentinelha.proxy.routing.Confirmers.AnyReplica;
 import io.sentinelha.quorum.stock.BarrierName;
 import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
@@ -56,7 +55,7 @@ final class BarrierConnection implements AdminConnection.Listener {
   private boolean isUnverified;
 
   private String replicationId = "";
-  private Optional<AnyReplica> withoutInfo = Optional.empty();
+
   private boolean isNamedOrAsked;
   private long ticket = NO_TICKET;
 
@@ -89,7 +88,7 @@ final class BarrierConnection implements AdminConnection.Listener {
   }
 
   Confirmers confirmers() {
-    return withoutInfo.isPresent() ? withoutInfo.get() : service.rules.forConnection(ticket);
+    return service.rules.forConnection(ticket);
   }
 
   @Override
@@ -175,14 +174,12 @@ final class BarrierConnection implements AdminConnection.Listener {
 
   /** Takes the reply to {@link #INFO}; empty unless it is that of a master. */
   Optional<ReplicationInfo> read(RespValue reply) {
-    Optional<String> denial = denial("INFO", reply);
+
     Optional<ReplicationInfo> info = ReplicationInfo.parse(RespClient.text(reply));
-    if (denial.isPresent()) {
-      withoutInfo = denial.map(AnyReplica::new);
-      service.problems.begin(this, Kind.COUNTS_ANY_REPLICA, denial.get());
+    if (reply instanceof RespValue.ErrorReply error && denial("INFO", error).isPresent()) {
+      service.problems.begin(this, Kind.CONFIRMATION_REFUSED, error.code() + " for INFO");
     } else if (info.isPresent()) {
-      withoutInfo = Optional.empty();
-      service.problems.end(this, Kind.COUNTS_ANY_REPLICA);
+      service.problems.end(this, Kind.CONFIRMATION_REFUSED);
       if (!replicationId.equals(info.get().replicationId())) {
         replicationId = info.get().replicationId();
         owner.onNewHistory();

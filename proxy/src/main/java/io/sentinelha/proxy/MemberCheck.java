@@ -26,7 +26,7 @@ final class MemberCheck {
 
   boolean confirms(Confirmers confirmers, ReplicationInfo info, long offset, long atLeast) {
     return confirmers instanceof Members members
-        && members.confirms(master, info.replicasAt(offset), atLeast);
+        && members.confirms(master, info.replicasAt(offset), info.replicasBefore(offset), atLeast);
   }
 
   String whyUnconfirmed(Confirmers confirmers, ReplicationInfo info) {

@@ -13,8 +13,17 @@ import java.util.Optional;
  */
 record ReplicationInfo(String replicationId, long offset, List<Replica> replicas) {
 
-  /** The address is {@link ServerNames#comparable}, and the offset is the acknowledged one. */
-  record Replica(String address, long offset) {}
+  /** A working replica acknowledges every second. */
+  private static final long USUAL_LAG_SECONDS = 2;
+
+  /**
+   * One connection.
+   *
+   * @param address in the form of {@link ServerNames#comparable}
+   * @param offset the acknowledged one
+   * @param isSilent whether it has missed an acknowledgement
+   */
+  record Replica(String address, long offset, boolean isSilent) {}
 
   /** Empty unless the server is a master. */
   static Optional<ReplicationInfo> parse(String text) {
@@ -24,12 +33,14 @@ record ReplicationInfo(String replicationId, long offset, List<Replica> replicas
     }
     List<Replica> replicas = new ArrayList<>();
     for (int at = text.indexOf(":ip="); at >= 0; at = text.indexOf(":ip=", at + 1)) {
-      if (field(text, at, ",state=").equals("online")) {
+      if (field(text, at, ",state=").equals("online")
+          && !field(text, at, ",type=").equals("rdb-channel")) {
         int port = (int) number(field(text, at, ",port="));
         replicas.add(
             new Replica(
                 ServerNames.comparable(field(text, at, ":ip="), port),
-                number(field(text, at, ",offset="))));
+                number(field(text, at, ",offset=")),
+                number(field(text, at, ",lag=")) > USUAL_LAG_SECONDS));
       }
     }
     return Optional.of(new ReplicationInfo(field(text, 0, "\nmaster_replid:"), offset, replicas));
@@ -66,5 +77,16 @@ record ReplicationInfo(String replicationId, long offset, List<Replica> replicas
       }
     }
     return reached;
+  }
+
+  /** A silent connection is left out, because its replica may have replaced it. */
+  List<String> replicasBefore(long wanted) {
+    List<String> behind = new ArrayList<>(replicas.size());
+    for (Replica replica : replicas) {
+      if (replica.offset < Math.max(1, wanted) && !replica.isSilent) {
+        behind.add(replica.address);
+      }
+    }
+    return behind;
   }
 }

@@ -233,8 +233,6 @@ final class ServerProbe implements AdminConnection.Listener {
     boolean cannotConfirm =
         service.section.waitReplicas.value() > 0 && refusal("INFO", reply).startsWith("NOAUTH");
     setProblem(Kind.CONFIRMATION_REFUSED, cannotConfirm ? refusal("INFO", reply) : "");
-    boolean cannotCount = refusal("INFO", reply).startsWith("NOPERM");
-    setProblem(Kind.COUNTS_ANY_REPLICA, cannotCount ? "the master refuses its INFO" : "");
     Map<String, String> info = RespClient.info(reply);
     boolean isReplica = info.getOrDefault("role", "").equals("slave");
     String offset = info.getOrDefault(isReplica ? "slave_repl_offset" : "master_repl_offset", "");

@@ -2,6 +2,7 @@ package io.sentinelha.proxy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class ReplicationInfoTest {
@@ -29,6 +30,19 @@ final class ReplicationInfoTest {
     assertThat(info.replicasAt(121)).isEmpty();
     assertThat(info.replicasAt(120)).containsExactly("redis-1.test:6379");
     assertThat(info.replicasAt(0)).containsExactly("redis-1.test:6379", "0:0:0:0:0:0:0:1:6380");
+  }
+
+  @Test
+  void aSilentConnectionOrASnapshotChannelHoldsNoAddressBack() {
+    assertThat(behind("state=online,offset=90,lag=1")).containsExactly("a:1");
+    assertThat(behind("state=online,offset=90,lag=3")).isEmpty();
+    assertThat(behind("state=online,offset=0,lag=0,type=rdb-channel")).isEmpty();
+    assertThat(behind("state=wait_bgsave,offset=0,lag=0")).isEmpty();
+  }
+
+  private static List<String> behind(String connection) {
+    String text = "role:master\r\nslave0:ip=a,port=1," + connection + "\r\nmaster_repl_offset:157";
+    return ReplicationInfo.parse(text).orElseThrow().replicasBefore(120);
   }
 
   @Test

@@ -49,7 +49,7 @@ final class OnlyMembersConfirmTest {
     theForeignReplicaConfirmsNothing();
     aClosedBarrierFailsNoWrite();
     aNewConnectionWithoutSupervisorsNeedsAllServers();
-    aProxyThatMayNotReadInfoCountsEveryReplica();
+    aProxyThatMayNotReadInfoConfirmsNothing();
   }
 
   @Test
@@ -145,9 +145,10 @@ final class OnlyMembersConfirmTest {
     replicas.get(0).resume();
   }
 
-  private void aProxyThatMayNotReadInfoCountsEveryReplica() throws Exception {
-    pauseReplicas();
+  private void aProxyThatMayNotReadInfoConfirmsNothing() throws Exception {
     call(master, "ACL", "SETUSER", "proxy", "-info");
+    assertUnconfirmed();
+    call(master, "ACL", "SETUSER", "proxy", "+info");
     assertConfirmed();
   }
 

@@ -44,10 +44,13 @@ public sealed interface Confirmers {
 
     /**
      * @param reachedAt the addresses by which the proxy has reached the connection's master
-     * @param replicas those that have the write
+     * @param replicas the connections that have acknowledged the write
+     * @param behind those that have not. If two connections have one member's address, either may
+     *     be another server, so that member counts only with both
      * @param atLeast the proxy's own wait-replicas
      */
-    public boolean confirms(List<String> reachedAt, List<String> replicas, long atLeast) {
+    public boolean confirms(
+        List<String> reachedAt, List<String> replicas, List<String> behind, long atLeast) {
       Optional<String> leader =
           reachedAt.stream().map(members::get).filter(Objects::nonNull).findFirst();
       if (leader.isEmpty()) {
@@ -60,6 +63,7 @@ public sealed interface Confirmers {
           others.add(member);
         }
       }
+      behind.forEach(replica -> others.removeIf(member -> member.equals(members.get(replica))));
       Optional<ConfirmationRule> forLeader =
           leader.get().equals(master) ? Optional.of(rule) : rule.withoutSupervisors();
       return forLeader.filter(it -> it.confirms(leader.get(), others)).isPresent()

@@ -41,7 +41,7 @@ public final class RuleAgreement {
   private Agreed agreed = new Agreed(new Undecided(), -1);
   private int voters;
 
-  /** The supervisors whose last answer was a rule, even if their connections have ended. */
+  /** The supervisors that last had a rule, even if they have since refused, or disconnected. */
   private final Set<String> withRule = new HashSet<>();
 
   public RuleAgreement(int configuredSupervisors) {
@@ -59,8 +59,11 @@ public final class RuleAgreement {
 
   public void onAnswer(HostPort from, long ticket, RuleAnswer answer, SupervisorReport report) {
     received.put(from, new Received(ticket, answer, report));
-    withRule.remove(answer.supervisor());
-    answer.rule().ifPresent(any -> withRule.add(answer.supervisor()));
+    switch (answer.kind()) {
+      case RULE, MALFORMED -> withRule.add(answer.supervisor());
+      case NO_RULE, OLDER -> withRule.remove(answer.supervisor());
+      case REFUSED -> {}
+    }
     List<Received> answers = onePerSupervisor();
     // A supervisor that has lost its state knows too few, so the number shrinks only if half
     // answer.
@@ -81,7 +84,14 @@ public final class RuleAgreement {
       agreed =
           new Agreed(
               withRule.isEmpty() ? new AnyReplica(answer.kind().consequence) : new Undecided(), -1);
+    } else if (agreed.confirmers instanceof AnyReplica && hasMajorityWithRule(answers)) {
+      agreed = new Agreed(new Undecided(), agreed.ticket);
     }
+  }
+
+  private boolean hasMajorityWithRule(List<Received> answers) {
+    return answers.stream().filter(each -> withRule.contains(each.answer.supervisor())).count()
+        >= Ballot.majority(voters);
   }
 
   /** Those with a rule come first, so that their names are used. */
@@ -106,7 +116,7 @@ public final class RuleAgreement {
         if (counts) {
           byMaster.computeIfAbsent(names.masterOf(given.get()), any -> new ArrayList<>()).add(rule);
         }
-      } else if (counts) {
+      } else if (counts && lacksRule(each.answer)) {
         withoutRule.add(each.answer.kind());
       }
     }
@@ -120,6 +130,18 @@ public final class RuleAgreement {
                     new Members(rule, same.getKey(), names.byAddress(), rule.set().confirmations()))
                 .stream())
         .findFirst();
+  }
+
+  /**
+   * Whether a supervisor has no rule, rather than one that the proxy cannot learn. A refusal hides
+   * the group's level too, so it counts only in a group that is not known to have a rule.
+   */
+  private boolean lacksRule(RuleAnswer answer) {
+    return switch (answer.kind()) {
+      case NO_RULE, OLDER -> true;
+      case REFUSED -> withRule.isEmpty();
+      case RULE, MALFORMED -> false;
+    };
   }
 
   /** Any majority will do, so a supervisor that has yet to find the replicas stops no write. */

@@ -19,7 +19,8 @@ public record RuleAnswer(
     /** It keeps no replica set, so the servers that it lists stand in for its rule. */
     OLDER("the supervisors are of release 1.4.0 or earlier"),
     REFUSED("the supervisors refuse its SENTINEL PROXY REPORT"),
-    MALFORMED("it cannot read the supervisors' rule");
+    /** It has a rule that this proxy cannot read. */
+    MALFORMED("");
 
     /** Why the proxy counts every replica if most answers are of this kind. */
     final String consequence;

@@ -58,9 +58,9 @@ final class RuleAgreementTest {
 
     answer("s3", 1, ALL);
     Members members = (Members) on(1);
-    assertThat(members.confirms(List.of("m:1"), List.of("b:1"), 1)).isTrue();
-    assertThat(members.confirms(List.of("a:1"), List.of("b:1"), 1)).isFalse();
-    assertThat(members.confirms(List.of("a:1"), List.of("b:1", "m:1"), 1)).isTrue();
+    assertThat(members.confirms(List.of("m:1"), List.of("b:1"), List.of(), 1)).isTrue();
+    assertThat(members.confirms(List.of("a:1"), List.of("b:1"), List.of(), 1)).isFalse();
+    assertThat(members.confirms(List.of("a:1"), List.of("b:1", "m:1"), List.of(), 1)).isTrue();
   }
 
   @Test
@@ -92,10 +92,11 @@ final class RuleAgreementTest {
     answer("s2", 1, "- 2 all m:1 m:1 a:1 b:1 c:1");
     Members members = (Members) on(1);
 
-    assertThat(members.confirms(List.of("m:1"), List.of("a:1"), 1)).isFalse();
-    assertThat(members.confirms(List.of("m:1"), List.of("a:1", "b:1"), 1)).isTrue();
-    assertThat(members.confirms(List.of("m:1"), List.of("a:1", "b:1", "x:1"), 3)).isFalse();
-    assertThat(members.confirms(List.of("x:1"), List.of("a:1", "b:1"), 1)).isFalse();
+    assertThat(members.confirms(List.of("m:1"), List.of("a:1"), List.of(), 1)).isFalse();
+    assertThat(members.confirms(List.of("m:1"), List.of("a:1", "b:1"), List.of(), 1)).isTrue();
+    assertThat(members.confirms(List.of("m:1"), List.of("a:1", "b:1", "x:1"), List.of(), 3))
+        .isFalse();
+    assertThat(members.confirms(List.of("x:1"), List.of("a:1", "b:1"), List.of(), 1)).isFalse();
   }
 
   @Test
@@ -145,7 +146,30 @@ final class RuleAgreementTest {
     assertThat(on(1)).isInstanceOf(Members.class);
 
     give("s2", 1, RuleAnswer.without("s2", 3, Kind.REFUSED), "m:1");
+    assertThat(on(1)).isInstanceOf(Members.class);
+  }
+
+  @Test
+  void aRefusalHidesTheLevelButARuleThatCannotBeReadConfirmsNothing() {
+    give("s1", 1, RuleAnswer.without("s1", 3, Kind.REFUSED), "m:1");
+    give("s2", 1, RuleAnswer.without("s2", 3, Kind.REFUSED), "m:1");
     assertThat(on(1)).isEqualTo(new AnyReplica(Kind.REFUSED.consequence));
+
+    give("s1", 1, RuleAnswer.without("s1", 3, Kind.MALFORMED), "m:1");
+    give("s2", 1, RuleAnswer.without("s2", 3, Kind.MALFORMED), "m:1");
+    assertThat(on(1)).isInstanceOf(Confirmers.Undecided.class);
+  }
+
+  @Test
+  void aMemberWithTwoConnectionsCountsOnlyWithBoth() {
+    answer("s1", 1, "- 1 all m:1 m:1 a:1,10.0.0.2:1 b:1");
+    answer("s2", 1, "- 1 all m:1 m:1 a:1,10.0.0.2:1 b:1");
+    Members members = (Members) on(1);
+
+    assertThat(members.confirms(List.of("m:1"), List.of("a:1"), List.of("a:1"), 1)).isFalse();
+    assertThat(members.confirms(List.of("m:1"), List.of("a:1"), List.of("10.0.0.2:1"), 1))
+        .isFalse();
+    assertThat(members.confirms(List.of("m:1"), List.of("a:1", "a:1"), List.of("b:1"), 1)).isTrue();
   }
 
   private void answer(String id, long ticket, String rule) {
@@ -170,6 +194,6 @@ final class RuleAgreementTest {
 
   private boolean confirms(long ticket, String... hosts) {
     List<String> replicas = Stream.of(hosts).map(host -> ServerNames.comparable(host, 1)).toList();
-    return ((Members) on(ticket)).confirms(List.of("m:1"), replicas, 1);
+    return ((Members) on(ticket)).confirms(List.of("m:1"), replicas, List.of(), 1);
   }
 }
