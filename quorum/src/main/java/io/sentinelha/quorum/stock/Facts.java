@@ -2,9 +2,11 @@ package io.sentinelha.quorum.stock;
 
 import io.sentinelha.quorum.history.ForkLog;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /**
  * What an elected leader knows when it chooses the next master.
@@ -30,8 +32,17 @@ public record Facts(
 
   public Facts {
     fenced = List.copyOf(fenced);
-    unfenced = List.copyOf(unfenced);
+    unfenced = withForgottenMembers(replicaSet, fenced, unfenced);
     eligible = List.copyOf(eligible);
+  }
+
+  /** A server that an operator has removed may hold writes until it has left the set. */
+  private static List<String> withForgottenMembers(
+      Optional<ServerSet> replicaSet, List<Server> fenced, List<String> unfenced) {
+    Set<String> all = new LinkedHashSet<>(unfenced);
+    replicaSet.ifPresent(set -> all.addAll(set.members()));
+    fenced.forEach(server -> all.remove(server.address()));
+    return List.copyOf(all);
   }
 
   public Optional<Server> fenced(String address) {

@@ -35,7 +35,9 @@ public record ReplicaSetRecord(
 
   /**
    * The servers that count in a failover. Any record that a proxy uses is saved by a majority, so a
-   * majority's records include it or a later one. Without such a majority, all known servers count.
+   * majority's records include it or a later one. Without such a majority, all known servers count
+   * too. They do not replace the records, because an operator can remove a server or raise k before
+   * the change is settled.
    *
    * @param ofVoters the records of the leader and its voters, by their answers after the vote
    */
@@ -43,7 +45,7 @@ public record ReplicaSetRecord(
       List<ReplicaSetRecord> ofVoters, int supervisors, ServerSet known) {
     int majority = Ballot.majority(supervisors);
     if (ofVoters.size() < majority) {
-      return known;
+      return ofVoters.stream().map(ReplicaSetRecord::deciding).reduce(known, ServerSet::union);
     }
     // Epochs repeat after a loss of state, so the highest one alone could be outdated.
     return ofVoters.stream()

@@ -33,6 +33,11 @@ public record ServerSet(List<String> members, int confirmations) {
     return Math.max(1, members.size() - confirmations);
   }
 
+  /** Whether it has a master and k replicas. */
+  public boolean canConfirm() {
+    return members.size() > confirmations;
+  }
+
   public boolean contains(String address) {
     return members.contains(address);
   }

@@ -50,6 +50,7 @@ final class LosslessGroup {
         "all supervisors know the group", group.world::isDiscoveryComplete, 15_000);
     group.writes.writeUntilAcknowledged(group.server(1));
     group.world.run(3_000);
+    group.forgetEvents(); // Of the election that saves the replica set.
     return group;
   }
 

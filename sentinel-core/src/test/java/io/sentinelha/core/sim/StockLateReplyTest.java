@@ -25,6 +25,7 @@ final class StockLateReplyTest {
     world.runUntil("all supervisors know the group", world::isDiscoveryComplete, 15_000);
     group.writes.writeUntilAcknowledged(first);
     world.run(12_000);
+    group.forgetEvents();
   }
 
   @Test

@@ -30,7 +30,8 @@ final class StockMembersTest {
     }
     world.runUntil("all supervisors know the group", world::isDiscoveryComplete, 15_000);
     group.writes.writeUntilAcknowledged(first);
-    world.run(1_500);
+    world.run(3_000);
+    group.forgetEvents();
   }
 
   @Test

@@ -39,6 +39,7 @@ final class StockReplicaSetTest {
     world.runUntil("all supervisors know the group", world::isDiscoveryComplete, 15_000);
     group.writes.writeUntilAcknowledged(server(1));
     world.run(3_000);
+    group.forgetEvents();
   }
 
   private SimulatedDataServer server(int number) {
@@ -279,6 +280,7 @@ final class StockReplicaSetTest {
 
     assertThat(group.switchOver(Optional.of(server(2))).toString()).contains("ABORTED");
     assertThat(awaitWrites()).isSameAs(server(1));
-    assertThat(group.events()).doesNotContain("+odown");
+    assertThat(group.events()).containsOnlyOnce("+selected-slave");
+    assertThat(world.supervisor(1).notices).noneMatch(notice -> notice.event().equals("+odown"));
   }
 }

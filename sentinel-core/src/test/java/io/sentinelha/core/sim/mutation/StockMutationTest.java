@@ -45,7 +45,7 @@ final class StockMutationTest {
             "StockFilesTest#aLongCopyIsNotInterrupted"),
         mutation(
             "a member leaves before another has its writes",
-            "engine.stock.ReplicaSetSettling",
+            "engine.stock.InSyncReplicas",
             "&& at.offset() >= target.offset()",
             "",
             "StockReplicaSetTest#aReplicaThatMayAloneHaveAWriteIsAwaited"),

@@ -84,6 +84,12 @@ public final class StockState {
   /** By replica: since when the master has not listed it as a replica that acknowledges. */
   public final Map<Endpoint, Long> absentSince = new LinkedHashMap<>();
 
+  /** By address: since when two connections have acknowledged under it. */
+  public final Map<Endpoint, Long> sharedSince = new LinkedHashMap<>();
+
+  /** By replica outside the set: where the master was when it began to acknowledge. */
+  public final Map<Endpoint, ReplicationPosition> joinTargets = new LinkedHashMap<>();
+
   /** By replica. */
   public final Map<Endpoint, Stop> stops = new LinkedHashMap<>();
 

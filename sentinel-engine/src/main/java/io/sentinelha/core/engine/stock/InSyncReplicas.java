@@ -4,21 +4,27 @@ import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.context.EngineContext;
+import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MonitoredMaster;
+import io.sentinelha.core.engine.model.StockState;
+import io.sentinelha.quorum.history.ReplicationPosition;
 import io.sentinelha.quorum.stock.ReplicaSetChange;
 import io.sentinelha.quorum.stock.ServerSet;
-import java.util.LinkedHashSet;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
- * Judges by the master's INFO which replica set the group should have. A replica that only the
- * supervisors cannot reach stays a member, because it still confirms a client's own WAIT.
+ * Judges which replica set the group should have. The master's INFO shows who leaves, so a member
+ * that only the supervisors cannot reach stays: it still confirms a client's own WAIT. To join, a
+ * server must itself report that it has caught up, because any replica can announce its address.
  */
 record InSyncReplicas(EngineContext ctx, MonitoredMaster master) {
 
@@ -27,24 +33,65 @@ record InSyncReplicas(EngineContext ctx, MonitoredMaster master) {
 
   private static final long SHORTEST_ABSENCE = 3 * Timings.WATCH_POLL;
 
+  /** By then, the master shows that the old connection of a replica has fallen silent. */
+  private static final long SHARED_MILLIS = 4 * Timings.WATCH_POLL;
+
   /** After this time, a leader tries again whether it may close the proxies' connections. */
   private static final long REFUSAL_MILLIS = 60_000;
 
   void masterReported(NodeInfo info) {
-    Set<Endpoint> acknowledging = new LinkedHashSet<>();
-    info.replicas().stream()
-        .filter(at -> !info.synchronizing().contains(at) && !info.silent().contains(at))
-        .forEach(at -> acknowledging.add(master.topology.canonicalAddress(at)));
-    Map<Endpoint, Long> absent = master.stock.absentSince;
-    absent.keySet().removeIf(at -> !master.topology.has(at));
+    List<Endpoint> acknowledging = new ArrayList<>(info.replicas());
+    // One entry for each connection, so that a silent one does not hide its successor.
+    info.synchronizing().forEach(acknowledging::remove);
+    info.silent().forEach(acknowledging::remove);
+    acknowledging.replaceAll(master.topology::canonicalAddress);
+    StockState state = master.stock;
+    Stream.of(state.absentSince, state.sharedSince, state.joinTargets)
+        .forEach(map -> map.keySet().removeIf(at -> !master.topology.has(at)));
+    ServerSet members = new ReplicaSets(ctx, master).confirming();
     for (DataNode node : master.nodes()) {
-      if (node == master.current()
-          || (acknowledging.contains(node.address) && !lacksWrites(node))) {
-        absent.remove(node.address);
+      int connections = Collections.frequency(acknowledging, node.address);
+      boolean isAbsent = node != master.current() && (connections != 1 || lacksWrites(node));
+      note(state.absentSince, node, isAbsent);
+      note(state.sharedSince, node, isAbsent && connections > 1);
+      if (isAbsent || members.contains(ReplicaSets.name(node))) {
+        state.joinTargets.remove(node.address);
       } else {
-        absent.putIfAbsent(node.address, ctx.now);
+        awaitCatchUp(node);
       }
     }
+  }
+
+  private void note(Map<Endpoint, Long> since, DataNode node, boolean holds) {
+    if (holds) {
+      since.putIfAbsent(node.address, ctx.now);
+    } else {
+      since.remove(node.address);
+    }
+  }
+
+  /** Keeps the first position in each history, since a busy replica never has the latest one. */
+  private void awaitCatchUp(DataNode node) {
+    Histories.position(master.current())
+        .ifPresent(now ->
+            master.stock.joinTargets.merge(
+                node.address, now, (first, next) -> first.id().equals(next.id()) ? first : next));
+    if (!hasCaughtUp(node)) {
+      node.scheduleInfo();
+    }
+  }
+
+  private boolean hasCaughtUp(DataNode node) {
+    ReplicationPosition target = master.stock.joinTargets.get(node.address);
+    return target != null && node.isReachable() && hasReached(node, target);
+  }
+
+  /** By the replica's own INFO. */
+  static boolean hasReached(DataNode node, ReplicationPosition target) {
+    return node.info().isLinked()
+        && Histories.position(node)
+            .filter(at -> at.id().equals(target.id()) && at.offset() >= target.offset())
+            .isPresent();
   }
 
   private boolean lacksWrites(DataNode node) {
@@ -69,37 +116,59 @@ record InSyncReplicas(EngineContext ctx, MonitoredMaster master) {
       return Optional.empty();
     }
     ReplicaSets sets = new ReplicaSets(ctx, master);
+    ReplicaRemoval removal = new ReplicaRemoval(ctx, master);
     if (whyMembersStay().isPresent()) {
-      return Optional.of(sets.known());
+      return Optional.of(removal.withoutLeaving(sets.known()));
     }
     int confirmations = peers.ownConfirmations();
     ServerSet present = sets.confirming();
+    Predicate<DataNode> isMember = node -> present.contains(ReplicaSets.name(node));
+    List<DataNode> inSync =
+        all().stream()
+            .filter(isMember.or(this::hasCaughtUp))
+            .filter(n -> !removal.isLeaving(ReplicaSets.name(n)) && !isUnreached(n))
+            .toList();
     // A replica joins before its rewrite ends, or stays if that fails, only if writes depend on it.
     List<DataNode> complete =
-        all().stream()
-            .filter(n -> present.contains(ReplicaSets.name(n)) || !n.file.awaitsRewrite())
+        inSync.stream()
+            .filter(isMember.or(n -> !n.file.awaitsRewrite()))
             .filter(n -> !n.file.isFailing())
             .toList();
-    List<DataNode> inSync = complete.size() < confirmations ? all() : complete;
+    Set<String> overdue = new HashSet<>(lasting(master.stock.absentSince, absenceLimit()));
+    present.members().stream().filter(removal::isLeaving).forEach(overdue::add);
+    overdue.addAll(names(master.replicas().stream().filter(this::isUnreached).toList()));
+    overdue.addAll(names(inSync.stream().filter(n -> n.file.isFailing()).toList()));
     return Optional.of(
         new ReplicaSetChange(
                 present,
                 ReplicaSets.name(master.current()),
-                inSync.stream().map(ReplicaSets::name).collect(Collectors.toSet()),
-                overdue())
+                names(complete.size() < confirmations ? inSync : complete),
+                overdue,
+                lasting(master.stock.sharedSince, SHARED_MILLIS))
             .wanted(confirmations));
   }
 
-  private Set<String> overdue() {
-    long limit =
-        Math.max(SHORTEST_ABSENCE, DOWN_AFTERS_TO_LEAVE * master.settings().downAfterMillis());
+  /** The first set begins with every known address, so some members have never had to join. */
+  private boolean isUnreached(DataNode node) {
+    return node.isDown()
+        && (node.info().receivedAt() == EngineTime.NEVER
+            || new ReplicaSets(ctx, master).own().isEmpty());
+  }
+
+  private long absenceLimit() {
+    return Math.max(SHORTEST_ABSENCE, DOWN_AFTERS_TO_LEAVE * master.settings().downAfterMillis());
+  }
+
+  private Set<String> lasting(Map<Endpoint, Long> since, long millis) {
     long readAt = master.current().info().receivedAt();
-    return Stream.concat(
-            master.stock.absentSince.entrySet().stream()
-                .filter(absent -> readAt - absent.getValue() >= limit)
-                .map(absent -> absent.getKey().toString()),
-            all().stream().filter(n -> n.file.isFailing()).map(ReplicaSets::name))
+    return since.entrySet().stream()
+        .filter(entry -> readAt - entry.getValue() >= millis)
+        .map(entry -> entry.getKey().toString())
         .collect(Collectors.toSet());
+  }
+
+  private static Set<String> names(List<DataNode> nodes) {
+    return nodes.stream().map(ReplicaSets::name).collect(Collectors.toSet());
   }
 
   Optional<String> whyMembersStay() {

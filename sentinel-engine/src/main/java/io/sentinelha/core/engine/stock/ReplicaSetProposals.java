@@ -9,6 +9,7 @@ import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.PeerState;
 import io.sentinelha.quorum.Epoch;
 import io.sentinelha.quorum.Votes;
+import io.sentinelha.quorum.stock.ReplicaSetChange;
 import io.sentinelha.quorum.stock.ReplicaSetRecord;
 import io.sentinelha.quorum.stock.ServerSet;
 import java.util.Comparator;
@@ -18,10 +19,12 @@ import java.util.Optional;
 /** Decides when the replica set needs an election, and proposes or accepts the next one. */
 record ReplicaSetProposals(EngineContext ctx, MonitoredMaster master) {
 
-  /** Whether an election is needed to change the set, to complete a change, or to spread one. */
+  /** Whether an election is needed to save or change the set, or to complete or spread a change. */
   boolean needsElection() {
-    Optional<ServerSet> wanted = new InSyncReplicas(ctx, master).wantedSet();
-    if (wanted.isEmpty() || !new PeerReports(master).isCertain()) {
+    Optional<ServerSet> wanted = agreedSet(sets().confirming());
+    if (wanted.isEmpty()
+        || !new PeerReports(master).isCertain()
+        || master.voters() < master.settings().quorum()) {
       return false;
     }
     boolean isUnfinished =
@@ -32,28 +35,30 @@ record ReplicaSetProposals(EngineContext ctx, MonitoredMaster master) {
                     + new LeaderPace(ctx, master).atLeast(Timings.UNATTENDED_SWITCH))
             && new InSyncReplicas(ctx, master).all().size() >= wanted.get().confirmations();
     return isUnfinished
-        || (!isPresent(wanted.get()) && isWantedByMajority(wanted.get()))
+        || (!isPresent(wanted.get()) && master.hasMajority(peer -> wish(peer).isPresent()))
         || master.peerStates().stream().anyMatch(this::lacksRecord);
   }
 
   private boolean isPresent(ServerSet set) {
-    return sets()
-        .own()
-        .map(saved -> sets().canonical(saved.confirming()))
-        .orElseGet(sets()::known)
-        .equals(set);
+    return sets().own().map(saved -> sets().canonical(saved.confirming())).equals(Optional.of(set));
   }
 
-  /** Otherwise two supervisors that see the group differently would change it back and forth. */
-  private boolean isWantedByMajority(ServerSet set) {
-    return master.hasMajority(peer -> wants(peer, set));
+  private Optional<ServerSet> agreedSet(ServerSet present) {
+    return new InSyncReplicas(ctx, master)
+        .wantedSet()
+        .map(wanted ->
+            ReplicaSetChange.agreed(
+                present,
+                wanted,
+                condition -> master.hasMajority(peer -> wish(peer).filter(condition).isPresent())));
   }
 
-  private boolean wants(PeerState peer, ServerSet set) {
+  /** A peer learns of a removal only after the server has left, and has no say in it. */
+  private Optional<ServerSet> wish(PeerState peer) {
     return PeerReports.sender(peer)
         .flatMap(GroupSummary.Sender::wanted)
         .map(sets()::canonical)
-        .equals(Optional.of(set));
+        .map(new ReplicaRemoval(ctx, master)::withoutLeaving);
   }
 
   /** Only a summary from after the last configuration is worth another election. */
@@ -100,15 +105,11 @@ record ReplicaSetProposals(EngineContext ctx, MonitoredMaster master) {
     Optional<ReplicaSetRecord> latest =
         peers.replicaSets().stream().max(Comparator.comparingLong(ReplicaSetRecord::epoch));
     ServerSet present =
-        latest.map(ReplicaSetRecord::confirming).flatMap(sets()::here).orElseGet(sets()::known);
+        latest.map(ReplicaSetRecord::confirming).map(sets()::here).orElseGet(sets()::known);
     boolean isKept = chosen == master.node();
+    ServerSet agreed = agreedSet(present).filter(any -> isKept).orElse(present);
     ServerSet wanted =
-        new InSyncReplicas(ctx, master)
-            .wantedSet()
-            .filter(set -> isKept && isWantedByMajority(set))
-            .orElse(
-                present.union(
-                    new ServerSet(List.of(ReplicaSets.name(chosen)), present.confirmations())));
+        agreed.union(new ServerSet(List.of(ReplicaSets.name(chosen)), agreed.confirmations()));
     boolean isUnchanged =
         latest
             .map(saved -> saved.isSettled() && peers.agreeOn(saved) && isPresent(wanted))

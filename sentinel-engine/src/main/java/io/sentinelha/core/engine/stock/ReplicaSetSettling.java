@@ -73,10 +73,24 @@ record ReplicaSetSettling(EngineContext ctx, MonitoredMaster master) {
         .settling
         .filter(settling -> settling.step() == Step.BARRIERS && node == master.current())
         .ifPresent(settling -> step(settling, Step.MASTER, Optional.empty()));
-    if (error.isPresent()) {
+    if (error.isPresent() && !isOnlyRemoval()) {
       master.stock.settling = Optional.empty();
     }
     master.scheduleEvaluation();
+  }
+
+  /** Without the right to close connections, only an operator can take a server out. */
+  private boolean isOnlyRemoval() {
+    return master
+        .stock
+        .memory
+        .replicaSet()
+        .filter(saved -> saved.deciding().confirmations() == saved.confirming().confirmations())
+        .filter(saved ->
+            saved.deciding().members().stream()
+                .filter(name -> !saved.confirming().contains(name))
+                .allMatch(new ReplicaRemoval(ctx, master)::isLeaving))
+        .isPresent();
   }
 
   private void awaitMaster(Settling settling) {
@@ -92,11 +106,8 @@ record ReplicaSetSettling(EngineContext ctx, MonitoredMaster master) {
   private void awaitReplicas(ReplicationPosition target, ReplicaSetRecord proposal) {
     List<String> caughtUp =
         master.nodes().stream()
-            .filter(n -> n != master.current() && n.info().isLinked() && !n.skips.mayLackWrites())
-            .filter(n ->
-                Histories.position(n)
-                    .filter(at -> at.id().equals(target.id()) && at.offset() >= target.offset())
-                    .isPresent())
+            .filter(n -> n != master.current() && !n.skips.mayLackWrites())
+            .filter(n -> InSyncReplicas.hasReached(n, target))
             .map(ReplicaSets::name)
             .toList();
     if (proposal.maySettle(ReplicaSets.name(master.current()), caughtUp)) {

@@ -25,32 +25,42 @@ record ReplicaSets(EngineContext ctx, MonitoredMaster master) {
 
   /** The servers that the proxies count. */
   ServerSet confirming() {
-    return own().map(ReplicaSetRecord::confirming).flatMap(this::here).orElseGet(this::known);
+    return own().map(ReplicaSetRecord::confirming).map(this::here).orElseGet(this::known);
   }
 
   /** The servers that count in a failover. A master that is no member came from another leader. */
   ServerSet forFailover() {
     PeerReports peers = new PeerReports(master);
     ServerSet known = known(peers.confirmations());
-    ServerSet deciding = ReplicaSetRecord.forFailover(peers.replicaSets(), master.voters(), known);
-    return here(deciding)
-        .filter(set -> set.contains(ReplicaSets.name(master.node())))
-        .orElseGet(() -> known(Math.min(known.confirmations(), deciding.confirmations())));
+    ServerSet deciding =
+        here(ReplicaSetRecord.forFailover(peers.replicaSets(), master.voters(), known));
+    return deciding.contains(name(master.node())) ? deciding : deciding.union(known);
   }
 
   /**
-   * A set under this supervisor's addresses, without the servers that an operator has removed;
-   * empty if another one is unknown here.
+   * A set under this supervisor's addresses. An unknown member may be any known server under
+   * another address, so those take its place. A member that an operator has removed stays, because
+   * only a settled record ends its part in failovers.
    */
-  Optional<ServerSet> here(ServerSet set) {
-    List<Endpoint> members =
-        set.members().stream()
-            .map(name -> master.topology.parse(name).orElse(Endpoint.NOWHERE))
-            .filter(at -> master.topology.has(at) || !new RemovalTracker(ctx, master).excludes(at))
-            .toList();
-    return Optional.of(
-            new ServerSet(members.stream().map(Endpoint::toString).toList(), set.confirmations()))
-        .filter(any -> members.stream().allMatch(master.topology::has));
+  ServerSet here(ServerSet set) {
+    List<String> members = canonical(set).members();
+    ServerSet placed =
+        new ServerSet(
+            members.stream().filter(name -> isKnown(name) || isRemoved(name)).toList(),
+            set.confirmations());
+    return placed.members().equals(members) ? placed : placed.union(known(set.confirmations()));
+  }
+
+  private boolean isKnown(String name) {
+    return master.topology.parse(name).filter(master.topology::has).isPresent();
+  }
+
+  boolean isRemoved(String name) {
+    return master
+        .topology
+        .parse(name)
+        .filter(new RemovalTracker(ctx, master)::excludes)
+        .isPresent();
   }
 
   ServerSet canonical(ServerSet set) {

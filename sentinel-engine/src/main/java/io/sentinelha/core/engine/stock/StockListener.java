@@ -7,14 +7,12 @@ import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.failover.FailoverAbort;
 import io.sentinelha.core.engine.failover.Fencing;
-import io.sentinelha.core.engine.failover.RemovalHandler;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.LastInfo;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.PeerSupervisor;
 import io.sentinelha.core.engine.model.ProtocolListener;
-import io.sentinelha.core.engine.model.StockRemoval;
 import java.util.Optional;
 
 /** Keeps what {@link StockProtocol} knows current at every level, so that a group can be raised. */
@@ -110,7 +108,7 @@ public record StockListener(EngineContext ctx, MonitoredMaster master) implement
 
   @Override
   public void advanceRemoval() {
-    master.requests.stockRemoval.ifPresent(this::awaitReplicas);
+    master.requests.stockRemoval.ifPresent(new ReplicaRemoval(ctx, master)::advance);
   }
 
   @Override
@@ -145,20 +143,5 @@ public record StockListener(EngineContext ctx, MonitoredMaster master) implement
   public void afterRules() {
     new ReplicaSetSettling(ctx, master).run();
     new GroupSummaries(ctx, master).run();
-  }
-
-  private void awaitReplicas(StockRemoval pending) {
-    ReplicaRemoval rule = new ReplicaRemoval(master);
-    StockRemoval request = rule.updated(pending);
-    Optional<String> obstacle = rule.obstacle(request);
-    if (obstacle.isEmpty()) {
-      new RemovalHandler(ctx, master).propagate(request.requestId(), request.removal());
-      ctx.wakeAt(ctx.now);
-    } else if (ctx.isDue(request.since() + RemovalHandler.WAIT_MILLIS)) {
-      new RemovalHandler(ctx, master).refuse(obstacle.get());
-    } else {
-      master.requests.stockRemoval = Optional.of(request);
-      master.nodes().forEach(node -> node.pollInfo(RemovalHandler.POLL_MILLIS));
-    }
   }
 }
