@@ -35,7 +35,20 @@ public final class Vouching {
    * @param following the replicas that it has seen caught up with the master
    */
   public static boolean isEvident(long following, ServerSet known) {
+    return following >= known.confirmations() && !mayHideMaster(following, known);
+  }
+
+  /**
+   * Whether a supervisor vouches while its group is of a lower level. No server has then confirmed
+   * a write for another master, so dead addresses prove nothing. After the conversion, that could
+   * no longer be told from a loss of state, and they would keep the master from being evident.
+   */
+  public static boolean beforeConversion(boolean vouched, long following, ServerSet known) {
+    return (vouched || following >= known.confirmations()) && mayHideMaster(following, known);
+  }
+
+  private static boolean mayHideMaster(long following, ServerSet known) {
     long others = known.members().size() - 1 - following;
-    return following >= known.confirmations() && others <= known.confirmations();
+    return others > known.confirmations();
   }
 }

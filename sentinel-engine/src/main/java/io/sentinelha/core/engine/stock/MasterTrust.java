@@ -24,7 +24,7 @@ record MasterTrust(EngineContext ctx, MonitoredMaster master) {
 
   void run() {
     if (!master.settings().isLossless()) {
-      doubt(); // At a lower level, a failover is not committed.
+      prepareConversion();
       return;
     }
     Set<StockMemory.Leader> supported = master.stock.supported;
@@ -39,6 +39,19 @@ record MasterTrust(EngineContext ctx, MonitoredMaster master) {
     if (!master.stock.memory.vouches() && Fencing.hasStockServers(master)) {
       vouch(proposal().isPresent() || isEvident());
     }
+  }
+
+  /** At a lower level, a failover is not committed, so only a working master is trusted. */
+  private void prepareConversion() {
+    master.stock.doubtedAt = ctx.now;
+    vouch(
+        master.isIdle()
+            && !master.isDown()
+            && !master.replicas().stream().allMatch(DataNode::isReachable)
+            && Vouching.beforeConversion(
+                master.stock.memory.vouches(),
+                followers().stream().filter(DataNode::isReachable).count(),
+                new ReplicaSets(ctx, master).known()));
   }
 
   /** A summary can arrive before the hello with its configuration, and from any supervisor. */
@@ -89,10 +102,7 @@ record MasterTrust(EngineContext ctx, MonitoredMaster master) {
     if (node.info().isReplica() || !node.isReachable()) {
       return false;
     }
-    List<DataNode> followers =
-        master.nodes().stream()
-            .filter(n -> n.info().isLinked() && n.data().hasIdOf(node.data()))
-            .toList();
+    List<DataNode> followers = followers();
     long caughtUp = followers.stream().filter(n -> isRead(n) && n.witness.hasCaughtUp()).count();
     if (isRead(node) && Vouching.isEvident(caughtUp, new ReplicaSets(ctx, master).known())) {
       return true;
@@ -100,6 +110,12 @@ record MasterTrust(EngineContext ctx, MonitoredMaster master) {
     followers.forEach(
         n -> n.pollInfo(n.witness.hasCaughtUp() ? Timings.WATCH_POLL : Timings.DECISION_POLL));
     return false;
+  }
+
+  private List<DataNode> followers() {
+    return master.nodes().stream()
+        .filter(n -> n.info().isLinked() && n.data().hasIdOf(master.current().data()))
+        .toList();
   }
 
   private boolean isRead(DataNode node) {
