@@ -25,9 +25,7 @@ record MajorityCheck(
       LinkRequest.IsDown query =
           new LinkRequest.IsDown(
               master.id, master.addressFor(peer, master.address()), 0, Optional.of(ctx.myId));
-      if (peer.peer.isSentinelHa
-          && hasSaved(peer)
-          && peer.beginQuery(ctx, Timings.DECISION_POLL, query)) {
+      if (hasSaved(peer) && peer.beginQuery(ctx, Timings.DECISION_POLL, query)) {
         peer.lastVoteRequested(master.stock.tick());
         peer.peer.link.send(query, master.settings().renamedCommands());
       }
@@ -46,14 +44,12 @@ record MajorityCheck(
   private boolean isPassedAfter(long tick) {
     return isLeader()
         && master.hasMajority(peer ->
-            peer.peer.isSentinelHa
-                ? peer.lastVote()
-                    .filter(vote -> Commit.counts(hasSaved(peer), isForThis(vote)))
-                    .filter(vote ->
-                        Commit.mayAssignRole(
-                            tick, needsConfiguration ? master.stock.announcedAt : vote.askedAt()))
-                    .isPresent()
-                : !peer.isDown() && peer.peer.link.isOpen());
+            peer.lastVote()
+                .filter(vote -> Commit.counts(hasSaved(peer), isForThis(vote)))
+                .filter(vote ->
+                    Commit.mayAssignRole(
+                        tick, needsConfiguration ? master.stock.announcedAt : vote.askedAt()))
+                .isPresent());
   }
 
   /** Whether too many supervisors are down, or have voted again. */

@@ -37,7 +37,7 @@ record PeerReports(MonitoredMaster master) {
 
   /** The same by all peers, so that another election could show it. */
   boolean mayBeCertain() {
-    return isCertain(peer -> peer.summary.answer().isPresent() || isRedisSentinel(peer));
+    return isCertain(peer -> true);
   }
 
   private boolean isCertain(Predicate<PeerState> counts) {
@@ -45,15 +45,12 @@ record PeerReports(MonitoredMaster master) {
     return Vouching.isCertain(vouching, master.voters());
   }
 
-  /** A peer without summaries counts as vouching, so that an upgrade stops nothing. */
   private boolean vouches(PeerState peer) {
-    return peer.summary.last().map(s -> s.memory().vouches() && namesMaster(s)).orElse(true);
+    return peer.summary.last().filter(s -> s.memory().vouches() && namesMaster(s)).isPresent();
   }
 
   boolean doesAnyVouch() {
-    return master.stock.memory.vouches()
-        || master.peerStates().stream()
-            .anyMatch(peer -> peer.summary.answer().isPresent() && vouches(peer));
+    return master.stock.memory.vouches() || master.peerStates().stream().anyMatch(this::vouches);
   }
 
   /** Whether no voter has a later configuration. Release 1.4.0 tells that only by its hellos. */
@@ -116,18 +113,15 @@ record PeerReports(MonitoredMaster master) {
     return master.peerStates().stream().filter(peer -> master.isVoter(peer) && counts(peer));
   }
 
+  /** A redis-sentinel has no summary, so its vote is all that it can answer. */
   private boolean counts(PeerState peer) {
-    return isRedisSentinel(peer)
-        || peer.summary
-            .answer()
-            .filter(answer ->
-                wonIn()
-                    .map(epoch -> answer.wonIn().equals(epoch) && master.hasVoteOf(peer, epoch))
-                    .orElse(true))
-            .isPresent();
-  }
-
-  private static boolean isRedisSentinel(PeerState state) {
-    return state.peer.isRedisSentinel && state.peer.link.isOpen();
+    boolean hasAnswered =
+        peer.peer.isRedisSentinel
+            ? peer.peer.link.isOpen()
+            : peer.summary
+                .answer()
+                .filter(answer -> wonIn().map(answer.wonIn()::equals).orElse(true))
+                .isPresent();
+    return hasAnswered && wonIn().map(epoch -> master.hasVoteOf(peer, epoch)).orElse(true);
   }
 }
