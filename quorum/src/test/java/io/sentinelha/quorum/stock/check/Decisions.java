@@ -38,7 +38,8 @@ final class Decisions {
             leader.lastMaster
                 | (leader.isCertain ? 8 : 0)
                 | (leader.isLatest ? 16 : 0)
-                | leader.ownEpoch << 5);
+                | leader.ownEpoch << 5
+                | world.knownServers() << 12);
     for (Optional<Succession> succession : successions(world, leader)) {
       key = World.mix(key, World.code(succession));
     }
@@ -74,7 +75,7 @@ final class Decisions {
   private Choices decide(World world, ModelSupervisor leader) {
     List<Server> fenced = new ArrayList<>();
     List<String> unfenced = new ArrayList<>();
-    for (int i = 0; i < bounds.servers(); i++) {
+    for (int i = 0; i < world.knownServers(); i++) {
       ModelServer reply = leader.replies[i];
       if (reply == null) {
         unfenced.add(World.NAMES.get(i));

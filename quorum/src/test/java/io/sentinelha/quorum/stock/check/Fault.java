@@ -18,6 +18,10 @@ enum Fault {
   SUPERVISOR_RESTART,
   /** A leader proposes any other replica set. */
   SET_CHANGE,
+  /** The supervisors forget the last server, whether or not it has left the replica set. */
+  REMOVAL,
+  /** The operator sets k from 1 to 2, or back. */
+  K_CHANGE,
   /** A supervisor sees how far the master is after a replica's process has ended. */
   SIGHTING
 }

@@ -2,7 +2,9 @@ package io.sentinelha.quorum.stock.check;
 
 import static io.sentinelha.quorum.stock.check.Fault.ELECTION;
 import static io.sentinelha.quorum.stock.check.Fault.EMPTY_DISK;
+import static io.sentinelha.quorum.stock.check.Fault.K_CHANGE;
 import static io.sentinelha.quorum.stock.check.Fault.LOST_STATE;
+import static io.sentinelha.quorum.stock.check.Fault.REMOVAL;
 import static io.sentinelha.quorum.stock.check.Fault.RESTART;
 import static io.sentinelha.quorum.stock.check.Fault.SET_CHANGE;
 import static io.sentinelha.quorum.stock.check.Fault.SHORT_FILE;
@@ -55,6 +57,17 @@ public final class LargeStockBounds {
         one.allow(ELECTION, RESTART, SIGHTING),
         one.withProxy(2).allow(ELECTION, SET_CHANGE),
         one.withProxy(3).allow(ELECTION, SET_CHANGE),
+        one.withProxy(0).withOneVoter().allow(ELECTION, SET_CHANGE),
+        one.withProxy(3).withOneVoter().allow(ELECTION, SET_CHANGE, REMOVAL),
+        one.withProxy(3).allow(REMOVAL, EMPTY_DISK),
+        one.withProxy(3).allow(REMOVAL, K_CHANGE, LOST_STATE),
+        one.withProxy(3).withOneVoter().allow(ELECTION, SET_CHANGE, K_CHANGE),
+        group(3, 2)
+            .allow(WRITE)
+            .promotions(1)
+            .withProxy(3)
+            .withOneVoter()
+            .allow(ELECTION, SET_CHANGE, K_CHANGE),
         group(4, 1).allow(WRITE).promotions(1).allow(EMPTY_DISK),
         group(4, 2).allow(WRITE).promotions(1).allow(EMPTY_DISK, RESTART),
         group(4, 1).allow(WRITE).promotions(1).withProxy(3).allow(SET_CHANGE),

@@ -44,7 +44,7 @@ record LeaderSteps(
 
   private void choose() {
     boolean hasFenced = false;
-    for (int server = 0; server < bounds.servers(); server++) {
+    for (int server = 0; server < world.knownServers(); server++) {
       if (leader().replies[server] == null) {
         fence(server);
       } else {
@@ -286,7 +286,7 @@ record LeaderSteps(
 
   private void attach() {
     int master = leader().chosen;
-    for (int server = 0; server < bounds.servers(); server++) {
+    for (int server = 0; server < world.knownServers(); server++) {
       if (server != master && world.servers[server].upstream != master && mayAssignRole(server)) {
         World next = world.after("%3$s attaches %2$s to its master", number, server);
         changeRole(next, server, master);

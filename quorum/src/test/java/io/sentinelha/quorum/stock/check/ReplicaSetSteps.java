@@ -11,19 +11,25 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/** Changes of the replica set, and a proxy that may be cut off from the supervisors at any time. */
+/**
+ * Changes of the replica set and of k, and a proxy that may be cut off from the supervisors at any
+ * time.
+ */
 record ReplicaSetSteps(StockBounds bounds, World world, Consumer<World> successors) {
 
   static void begin(StockBounds bounds, World first) {
     ServerSet members =
         new ServerSet(World.NAMES.subList(0, bounds.firstMembers()), bounds.confirmations());
-    ReplicaSetRecord record = ReplicaSetRecord.propose(0, "s0", members, members);
-    Arrays.stream(first.supervisors).forEach(supervisor -> supervisor.record = record);
-    first.rule = ConfirmationRule.of(Optional.of(record), SupervisorSteps.allServers(bounds));
+    Optional<ReplicaSetRecord> record =
+        Optional.of(ReplicaSetRecord.propose(0, "s0", members, members))
+            .filter(any -> bounds.firstMembers() > 0);
+    Arrays.stream(first.supervisors).forEach(supervisor -> supervisor.record = record.orElse(null));
+    first.rule = ConfirmationRule.of(record, first.known(bounds));
     first.barrier = 0;
   }
 
   void all() {
+    operate();
     for (int number = 0; number < SupervisorSteps.LEADERS; number++) {
       ModelSupervisor leader = world.supervisors[number];
       if (leader.proposal != null
@@ -39,6 +45,24 @@ record ReplicaSetSteps(StockBounds bounds, World world, Consumer<World> successo
     }
   }
 
+  /** The operator's commands reach the supervisors at any time, also during a change. */
+  private void operate() {
+    int last = bounds.servers() - 1;
+    if (world.used(Fault.REMOVAL) < bounds.limit(Fault.REMOVAL) && !mayBecomeMaster(last)) {
+      successors.accept(world.after("the operator removes %1$s", last, 0).use(Fault.REMOVAL));
+    }
+    if (world.used(Fault.K_CHANGE) < bounds.limit(Fault.K_CHANGE)) {
+      successors.accept(world.after("the operator changes k", 0, 0).use(Fault.K_CHANGE));
+    }
+  }
+
+  /** A supervisor forgets no master, and no server during its own attempt. */
+  private boolean mayBecomeMaster(int server) {
+    return world.announced.stream().anyMatch(config -> config.master() == server)
+        || Arrays.stream(world.supervisors)
+            .anyMatch(leader -> leader.chosen == server || leader.replies[server] != null);
+  }
+
   /** With its announcement, a leader may propose any set, even one with a server far behind. */
   void propose(int number, ServerSet before) {
     ModelSupervisor leader = world.supervisors[number];
@@ -46,9 +70,10 @@ record ReplicaSetSteps(StockBounds bounds, World world, Consumer<World> successo
         || world.used(Fault.SET_CHANGE) == bounds.limit(Fault.SET_CHANGE)) {
       return;
     }
-    for (int mask = 0; mask < 1 << bounds.servers(); mask++) {
-      if ((mask >> leader.chosen & 1) != 0 && Integer.bitCount(mask) > bounds.confirmations()) {
-        ServerSet wanted = new ServerSet(names(mask), bounds.confirmations());
+    int confirmations = world.known(bounds).confirmations();
+    for (int mask = 0; mask < 1 << world.knownServers(); mask++) {
+      if ((mask >> leader.chosen & 1) != 0 && Integer.bitCount(mask) > confirmations) {
+        ServerSet wanted = new ServerSet(names(mask), confirmations);
         World next =
             world
                 .after("    it proposes the replica set " + wanted.members(), 0, 0)
@@ -100,8 +125,7 @@ record ReplicaSetSteps(StockBounds bounds, World world, Consumer<World> successo
         Arrays.stream(world.supervisors)
             .filter(supervisor -> supervisor.master == master)
             .map(supervisor ->
-                ConfirmationRule.of(
-                    Optional.ofNullable(supervisor.record), SupervisorSteps.allServers(bounds)))
+                ConfirmationRule.of(Optional.ofNullable(supervisor.record), world.known(bounds)))
             .toList();
     for (int i = 0; i < answers.size(); i++) {
       for (int j = i; j < answers.size(); j++) {

@@ -13,7 +13,8 @@ import java.util.stream.Collectors;
  * @param hasPriorityZero whether the last server may not serve clients
  * @param hasOneVoter whether only the third supervisor votes, so that no leader learns of the other
  *     by its request
- * @param firstMembers how many servers the replica set has at first; the others still replicate
+ * @param firstMembers how many servers the replica set has at first; the others still replicate. 0
+ *     if no set is saved yet, as after a conversion
  */
 record StockBounds(
     int servers,

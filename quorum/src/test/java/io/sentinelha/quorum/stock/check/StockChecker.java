@@ -141,7 +141,7 @@ final class StockChecker {
       return;
     }
     ModelSupervisor leader = next.supervisors[voters.get(0)];
-    for (int server = 0; server < bounds.servers(); server++) {
+    for (int server = 0; server < world.knownServers(); server++) {
       ModelServer reply = world.servers[server].info();
       reply.upstream = ModelServer.FENCED;
       reply.isLinked = false;
@@ -171,7 +171,7 @@ final class StockChecker {
                 + promote.proof().text(),
             world);
       }
-    } else if (decision instanceof Decision.Wait) {
+    } else if (decision instanceof Decision.Wait wait && !isForRemovedMember(world, wait)) {
       fail("the group waits, although all answer: " + decision, world);
     } else if (decision instanceof Decision.AskOperator) {
       questions++;
@@ -179,6 +179,11 @@ final class StockChecker {
         fail("a single fault needs an operator: " + decision, world);
       }
     }
+  }
+
+  /** Such a server has not left the set, and no supervisor asks it any more. */
+  private boolean isForRemovedMember(World world, Decision.Wait wait) {
+    return !world.known(bounds).members().containsAll(wait.servers());
   }
 
   /**
@@ -189,7 +194,8 @@ final class StockChecker {
         world.used(Fault.RESTART)
             + world.used(Fault.SHORT_FILE)
             + world.used(Fault.EMPTY_DISK)
-            + world.used(Fault.LOST_STATE);
+            + world.used(Fault.LOST_STATE)
+            + world.used(Fault.REMOVAL);
     return faults + world.used(Fault.ELECTION) <= 1;
   }
 

@@ -2,7 +2,9 @@ package io.sentinelha.quorum.stock.check;
 
 import static io.sentinelha.quorum.stock.check.Fault.ELECTION;
 import static io.sentinelha.quorum.stock.check.Fault.EMPTY_DISK;
+import static io.sentinelha.quorum.stock.check.Fault.K_CHANGE;
 import static io.sentinelha.quorum.stock.check.Fault.LOST_STATE;
+import static io.sentinelha.quorum.stock.check.Fault.REMOVAL;
 import static io.sentinelha.quorum.stock.check.Fault.RESTART;
 import static io.sentinelha.quorum.stock.check.Fault.SET_CHANGE;
 import static io.sentinelha.quorum.stock.check.Fault.SHORT_FILE;
@@ -129,7 +131,7 @@ enum StockMutation {
       "s1 is elected by s2; s1 is elected by s2; s1 confirms A; s2 loses its state; s2 sees replicas; s2 is elected by s3; s2 fences B; s2 fences C; s2 promotes B"),
   MASTER_WITHOUT_REPLICAS_IS_EVIDENT(
       "Vouching",
-      "following >= known.confirmations() && others <= known.confirmations()",
+      "following >= known.confirmations() && !mayHideMaster(following, known)",
       "true",
       one().allow(LOST_STATE, ELECTION),
       Openings.FAILOVER,
@@ -152,6 +154,39 @@ enum StockMutation {
       "&& confirming.count(caughtUp) >= confirming.confirmations()",
       "",
       changing()),
+  REMOVED_MEMBER_LEAVES_AT_ONCE(
+      "ReplicaSetRecord",
+      ".reduce(ServerSet::union)",
+      ".reduce(ServerSet::union).map(set -> new ServerSet(set.members().stream()"
+          + ".filter(known::contains).toList(), set.confirmations()))",
+      one().withProxy(3).allow(REMOVAL)),
+  REMOVED_MEMBER_IS_BLANK(
+      "Facts",
+      "replicaSet.ifPresent(set -> all.addAll(set.members()));",
+      "",
+      one().withProxy(3).allow(REMOVAL, EMPTY_DISK)),
+  KNOWN_SERVERS_REPLACE_THE_RECORDS(
+      "ReplicaSetRecord",
+      "ofVoters.stream().map(ReplicaSetRecord::deciding).reduce(known, ServerSet::union)",
+      "known",
+      one().withProxy(3).allow(K_CHANGE, LOST_STATE)),
+  K_RISES_IN_ONE_STEP(
+      "ServerSet",
+      "Math.min(confirmations, other.confirmations)",
+      "other.confirmations",
+      changing().allow(K_CHANGE),
+      "the operator changes k"),
+  HIGHER_K_SETTLES_WITH_THE_LOWER(
+      "ReplicaSetRecord",
+      "count(caughtUp) >= confirming.confirmations()",
+      "count(caughtUp) >= deciding.confirmations()",
+      changing().allow(K_CHANGE),
+      "the operator changes k"),
+  PROXY_TAKES_K_FROM_THE_SETTING(
+      "ConfirmationRule",
+      "saved.map(ReplicaSetRecord::confirming)",
+      "saved.map(r -> new ServerSet(r.confirming().members(), known.confirmations()))",
+      StockBounds.group(3, 2).allow(WRITE, K_CHANGE).promotions(1).withProxy(3)),
   ANY_REPLICA_CONFIRMS(
       "ConfirmationRule", "set.count(replicas) >=", "replicas.size() >=", one().withProxy(2)),
   MASTER_NEED_NOT_BE_A_MEMBER(

@@ -22,6 +22,7 @@ final class StockMutationCheckTest {
         "PRIORITY_ZERO_IS_NOT_COPIED",
         "FENCES_OUTLAST_A_LATER_LEADER",
         "MEMBER_LEAVES_IN_ONE_STEP",
+        "REMOVED_MEMBER_LEAVES_AT_ONCE",
         "ANY_REPLICA_CONFIRMS"
       })
   void theCheckNoticesThatARuleIsMissing(StockMutation mutation, @TempDir Path directory)

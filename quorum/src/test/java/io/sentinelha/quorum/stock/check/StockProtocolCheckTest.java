@@ -1,6 +1,8 @@
 package io.sentinelha.quorum.stock.check;
 
 import static io.sentinelha.quorum.stock.check.Fault.ELECTION;
+import static io.sentinelha.quorum.stock.check.Fault.K_CHANGE;
+import static io.sentinelha.quorum.stock.check.Fault.REMOVAL;
 import static io.sentinelha.quorum.stock.check.Fault.RESTART;
 import static io.sentinelha.quorum.stock.check.Fault.SET_CHANGE;
 import static io.sentinelha.quorum.stock.check.Fault.WRITE;
@@ -18,7 +20,10 @@ final class StockProtocolCheckTest {
 
   static List<StockBounds> bounds() {
     StockBounds one = group(3, 1).allow(WRITE).promotions(1);
-    return List.of(one.allow(RESTART), one.withProxy(3).withOneVoter().allow(ELECTION, SET_CHANGE));
+    return List.of(
+        one.allow(RESTART),
+        one.withProxy(3).withOneVoter().allow(ELECTION, SET_CHANGE),
+        one.withProxy(3).withOneVoter().allow(REMOVAL, K_CHANGE));
   }
 
   @ParameterizedTest

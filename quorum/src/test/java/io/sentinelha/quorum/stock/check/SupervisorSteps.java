@@ -1,7 +1,6 @@
 package io.sentinelha.quorum.stock.check;
 
 import io.sentinelha.quorum.stock.ReplicaSetRecord;
-import io.sentinelha.quorum.stock.ServerSet;
 import io.sentinelha.quorum.stock.Vouching;
 import io.sentinelha.quorum.stock.check.ModelSupervisor.Stage;
 import io.sentinelha.quorum.stock.check.World.Configuration;
@@ -119,12 +118,8 @@ record SupervisorSteps(StockBounds bounds, World world, Consumer<World> successo
         voters.stream().allMatch(number -> next.supervisors[number].epoch <= leader.epoch);
     leader.ownEpoch = leader.epoch;
     leader.replicaSet =
-        ReplicaSetRecord.forFailover(records, World.SUPERVISORS, allServers(bounds));
+        ReplicaSetRecord.forFailover(records, World.SUPERVISORS, next.known(bounds));
     return true;
-  }
-
-  static ServerSet allServers(StockBounds bounds) {
-    return new ServerSet(World.NAMES.subList(0, bounds.servers()), bounds.confirmations());
   }
 
   private void observe(int number, @Nullable Configuration heard) {
@@ -136,7 +131,7 @@ record SupervisorSteps(StockBounds bounds, World world, Consumer<World> successo
     }
     int master = heard == null ? before.master : heard.master();
     if (world.servers[master].isMaster()
-        && Vouching.isEvident(world.followers(master, 0).size(), allServers(bounds))) {
+        && Vouching.isEvident(world.followers(master, 0).size(), world.known(bounds))) {
       World next =
           world.after("%3$s sees replicas follow %2$s, and vouches for it", number, master);
       adopt(next, number, heard);

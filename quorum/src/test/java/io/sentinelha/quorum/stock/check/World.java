@@ -111,6 +111,19 @@ final class World implements Cloneable {
     return this;
   }
 
+  /** How many servers the supervisors know, from the first one on. */
+  int knownServers() {
+    return servers.length - used(Fault.REMOVAL);
+  }
+
+  /** Those servers, with the operator's present setting of k. */
+  ServerSet known(StockBounds bounds) {
+    boolean isChanged = used(Fault.K_CHANGE) % 2 == 1;
+    return new ServerSet(
+        NAMES.subList(0, knownServers()),
+        isChanged ? 3 - bounds.confirmations() : bounds.confirmations());
+  }
+
   /** A role change or a restart ends all earlier fences of a server. */
   void disconnect(int server) {
     for (int i = 0; i < SUPERVISORS; i++) {
@@ -177,7 +190,7 @@ final class World implements Cloneable {
 
   /** What the leaders have read matters only while one may still promote a server. */
   long hash(boolean mayPromote) {
-    long hash = mix(hashOfData(), used ^ (long) awaited << 44);
+    long hash = mix(mix(hashOfData(), used), awaited);
     hash = mix(hash, barrier + 1 | damaged << 4 | (isWithinPromise ? 1 << 12 : 0));
     if (rule != null) {
       hash =
