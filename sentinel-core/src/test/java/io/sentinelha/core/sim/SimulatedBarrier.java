@@ -23,6 +23,9 @@ final class SimulatedBarrier {
   /** Of the present connection. */
   private Optional<ConfirmationRule> rule = Optional.empty();
 
+  /** Whether it reaches no supervisor, although its server does. */
+  boolean isCutOff;
+
   SimulatedBarrier(SimulationRun world, SimulatedDataServer server) {
     this.world = world;
     this.server = server;
@@ -33,17 +36,20 @@ final class SimulatedBarrier {
     rule = last.flatMap(ConfirmationRule::withoutSupervisors);
   }
 
-  boolean confirms(List<Endpoint> replicas) {
-    List<String> names = replicas.stream().map(Endpoint::toString).toList();
+  /** An address counts only if none of its connections is behind. */
+  boolean confirms(List<Endpoint> replicas, List<Endpoint> behind) {
+    List<String> names =
+        replicas.stream().filter(at -> !behind.contains(at)).map(Endpoint::toString).toList();
     return rule.filter(present -> present.confirms(server.address.toString(), names)).isPresent();
   }
 
   private void poll() {
     List<ConfirmationRule> answers =
         world.supervisors().stream()
-            .filter(s -> s.isRunning() && !world.network.isCut(s, server))
+            .filter(s -> !isCutOff && s.isRunning() && !world.network.isCut(s, server))
             .flatMap(s -> s.disk().primaries().stream())
-            .filter(saved -> saved.address().equals(server.address))
+            .filter(
+                saved -> saved.address().equals(server.address) && saved.settings().isLossless())
             .map(SimulatedBarrier::answer)
             .toList();
     ConfirmationRule.agreed(answers, world.supervisors().size())

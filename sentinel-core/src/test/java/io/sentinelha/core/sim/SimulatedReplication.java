@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Simulates one server's replication, as master and as replica. A replica connects, resynchronizes
@@ -72,6 +73,12 @@ final class SimulatedReplication {
   // As a master.
   private final Map<SimulatedDataServer, Follower> followers = new LinkedHashMap<>();
   private final List<Waiting> waiting = new ArrayList<>();
+
+  /** The addresses that replicas outside the simulation announce. They acknowledge everything. */
+  private final List<Endpoint> foreign = new ArrayList<>();
+
+  /** The addresses of connections that their replicas have replaced. */
+  private final List<Endpoint> abandoned = new ArrayList<>();
 
   /** A client reply that waits until enough replicas acknowledge an offset. */
   private record Waiting(int replicas, long offset, Runnable then) {}
@@ -189,6 +196,23 @@ final class SimulatedReplication {
 
   void whenConfirmed(int replicas, Runnable then) {
     waiting.add(new Waiting(replicas, me.data().offset(), then));
+    if (!foreign.isEmpty()) {
+      world().scheduler.in(1, () -> me.receive(this::answerConfirmed));
+    }
+  }
+
+  /** Attaches a replica that no supervisor can reach, until this server changes its role. */
+  void attachForeign(Endpoint announced) {
+    foreign.add(announced);
+  }
+
+  /** Lists a silent connection beside the one that this replica uses. */
+  void leaveSilent(Endpoint replica) {
+    abandoned.add(replica);
+  }
+
+  void detachForeign() {
+    foreign.clear();
   }
 
   private void confirmed(
@@ -204,10 +228,14 @@ final class SimulatedReplication {
     follower.stored = view;
 
     follower.confirmed = Math.max(follower.confirmed, offset);
+    answerConfirmed();
+    me.participant.commit();
+  }
+
+  private void answerConfirmed() {
     List<Waiting> done = waiting.stream().filter(this::isDone).toList();
     waiting.removeAll(done);
     done.forEach(reply -> reply.then.run());
-    me.participant.commit();
   }
 
   private boolean isDone(Waiting reply) {
@@ -217,13 +245,17 @@ final class SimulatedReplication {
           .filter(v -> v.confirmedOffset(this::offsetOf) >= reply.offset)
           .isPresent();
     }
-    List<Endpoint> confirming =
-        followers.entrySet().stream()
-            .filter(entry -> entry.getValue().confirmed >= reply.offset)
-            .map(entry -> entry.getKey().address)
-            .toList();
+    List<Endpoint> confirming = new ArrayList<>(foreign);
+    List<Endpoint> behind = new ArrayList<>();
+    followers.forEach((replica, follower) -> {
+      if (follower.confirmed >= reply.offset) {
+        confirming.add(replica.address);
+      } else if (!isSilent(follower)) {
+        behind.add(replica.address);
+      }
+    });
     return confirming.size() >= reply.replicas
-        && me.barrier.map(proxy -> proxy.confirms(confirming)).orElse(true);
+        && me.barrier.map(proxy -> proxy.confirms(confirming, behind)).orElse(true);
   }
 
   /** What a member has acknowledged since it stored the current view; -1 for nothing. */
@@ -328,6 +360,7 @@ final class SimulatedReplication {
 
   private void dropFollowers() {
     waiting.clear();
+    foreign.clear();
     disconnectFollowers();
   }
 
@@ -607,7 +640,7 @@ final class SimulatedReplication {
   }
 
   int goodReplicas(long maxLag) {
-    int good = 0;
+    int good = foreign.size();
     for (Map.Entry<SimulatedDataServer, Follower> entry : followers.entrySet()) {
       // Redis counts a replica only once it is online.
       boolean hasGivenUp = entry.getKey().isMaster() && !entry.getValue().hasAcknowledged;
@@ -626,15 +659,22 @@ final class SimulatedReplication {
     followers.keySet().stream()
         .filter(r -> r.group.equals(me.group) || !world().hasLink())
         .forEach(replica -> all.add(replica.address));
+    all.addAll(foreign);
+    all.addAll(abandoned);
     return all;
   }
 
   /** The attached replicas that have missed an acknowledgement. */
   List<Endpoint> silent() {
-    return followers.entrySet().stream()
-        .filter(entry -> now() - entry.getValue().ackAt >= 3_000)
-        .map(entry -> entry.getKey().address)
-        .toList();
+    Stream<Endpoint> own =
+        followers.entrySet().stream()
+            .filter(entry -> isSilent(entry.getValue()))
+            .map(entry -> entry.getKey().address);
+    return Stream.concat(own, abandoned.stream()).toList();
+  }
+
+  private boolean isSilent(Follower follower) {
+    return now() - follower.ackAt >= 3_000;
   }
 
   /** The attached replicas whose full sync is due or under way. */
