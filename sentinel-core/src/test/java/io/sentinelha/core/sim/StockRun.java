@@ -120,8 +120,11 @@ public final class StockRun implements SimulationObserver {
     if (world.seed % 8 == 1) {
       faults.addServerUnseen(() -> configure(group.addServer()));
     }
+    StockOperator operator = new StockOperator(world);
+    operator.prepare();
     faultsUntil = world.scheduler.now() + FAULT_MILLIS;
     StockFileFaults.drawUntil(world, faultsUntil);
+    operator.drawUntil(faultsUntil);
     while (world.scheduler.now() < faultsUntil) {
       faults.next();
       world.run(random.nextInt(4_000));
