@@ -3,6 +3,7 @@ package io.sentinelha.core.sim;
 import io.sentinelha.core.engine.History;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.function.IntPredicate;
 
 /**
  * The data of a simulated server: a log of write IDs and the replication IDs of its history. The
@@ -26,6 +27,9 @@ public final class Dataset {
 
   /** The entry with which a master evicts a key. The writes before it still count as contained. */
   static final int EVICTION = -5;
+
+  /** Takes the place of a write that a replica could not apply. */
+  private static final int SKIPPED = -6;
 
   private String stream;
   private String previous = NO_STREAM;
@@ -186,6 +190,21 @@ public final class Dataset {
       }
     }
     return false;
+  }
+
+  /** Undoes the last write that meets the condition, and keeps the offset. */
+  boolean skipLast(IntPredicate condition) {
+    for (int i = size - 1; i >= 0; i--) {
+      if (entries[i] > 0 && condition.test(entries[i])) {
+        entries[i] = SKIPPED;
+        return true;
+      }
+    }
+    return false;
+  }
+
+  boolean hasGap() {
+    return Arrays.stream(entries, 0, size).anyMatch(entry -> entry == SKIPPED);
   }
 
   /** Sets the bit of every write that it contains. */

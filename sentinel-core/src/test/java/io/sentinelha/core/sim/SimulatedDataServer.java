@@ -101,6 +101,8 @@ public final class SimulatedDataServer extends SimulatedHost {
   /** Until its next start. */
   public boolean hasSkippedCommands;
 
+  final SimulatedStats stats = new SimulatedStats();
+
   public final SimulatedMemory memory = new SimulatedMemory();
 
   /** How long a replica waits for a full sync to begin: {@code repl-diskless-sync-delay}. */
@@ -413,6 +415,7 @@ public final class SimulatedDataServer extends SimulatedHost {
       data.forgetPrevious();
     }
     lacksBacklog = (isMaster() || startsWithoutRole) && (isAppendOnly || with == StartupData.EMPTY);
+    stats.started(data);
     replication.begin();
     switch (with) {
       case DATA -> {}
@@ -448,6 +451,7 @@ public final class SimulatedDataServer extends SimulatedHost {
     hasLoaded = by.keys() > 0;
     aof.fullSyncEnded(before, by, world.scheduler.now());
     isFlushed = false;
+    stats.loaded(by);
     replaced(before, SimulationObserver.Discard.RESYNC);
   }
 
@@ -566,10 +570,7 @@ public final class SimulatedDataServer extends SimulatedHost {
         reply = cannotSave ? PingReply.OTHER : reply;
         from.toClient(new Event.PingAnswered(from.link(), attempt, reply));
       }
-      case LinkRequest.Info _ ->
-          from.toClient(
-              new Event.InfoAnswered(
-                  from.link(), attempt, refusesInfo ? Optional.empty() : Optional.of(info())));
+      case LinkRequest.Info _ -> answerInfo(from);
       case LinkRequest.Hello hello -> {
         publish(hello.payload());
         if (startsWithoutRole && isMaster() && !areWritesPaused()) {
@@ -651,6 +652,12 @@ public final class SimulatedDataServer extends SimulatedHost {
     } else {
       aof.rewrite(world.scheduler.now());
     }
+  }
+
+  private void answerInfo(SimulatedConnection to) {
+    Optional<NodeInfo> reply = refusesInfo ? Optional.empty() : Optional.of(info());
+    reply.ifPresent(info -> world.observers().forEach(observer -> observer.reported(this, info)));
+    to.toClient(new Event.InfoAnswered(to.link(), to.attempt(), reply));
   }
 
   private static void answer(SimulatedConnection to, long epoch, Optional<String> error) {
@@ -869,7 +876,7 @@ public final class SimulatedDataServer extends SimulatedHost {
         fence.isUp() ? fence.epoch() : 0,
         world.scheduler.now() - startedAt >= NodeInfo.SETTLED_MILLIS,
         isBundled() ? Optional.of(participant.report()) : Optional.empty(),
-        data.changes(),
+        stats.changesSinceSave(data),
         isFailingOver,
         new KeyStats(
             data.expiring(),
@@ -878,8 +885,8 @@ public final class SimulatedDataServer extends SimulatedHost {
             isAppendOnly && !aof.isStopped(),
             hasSkippedCommands,
             isAlwaysRedis && isAppendOnly ? aof.state(world.scheduler.now()) : AofState.NONE,
-            hasSkippedCommands ? 1 : 0,
-            OptionalLong.empty(),
+            hasSkippedCommands ? 1 : stats.unexpectedErrors(),
+            stats.backlogStart(isAlwaysRedis && replica && replication.linkDownSeconds() >= 0),
             memory.use(data.keys()),
             uptimeMillis() <= Timings.RECONNECTED),
         replication.synchronizing(),

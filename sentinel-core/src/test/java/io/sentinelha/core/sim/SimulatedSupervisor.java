@@ -310,6 +310,9 @@ public final class SimulatedSupervisor extends SimulatedSentinel {
     engine = beforeStep.apply(engine);
     List<Effect> effects = stepper.step(engine, localNow(), event);
     engine.checkInvariants();
+    for (SimulationObserver observer : world.observers()) {
+      observer.stepped(this);
+    }
     int incarnationAtStart = incarnation();
     for (int i = 0; i < effects.size() && incarnationAtStart == incarnation(); i++) {
       Effect effect = effects.get(i);

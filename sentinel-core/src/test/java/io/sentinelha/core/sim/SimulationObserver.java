@@ -4,6 +4,7 @@ import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.EngineReply;
 import io.sentinelha.core.engine.LinkRequest;
+import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.Notice;
 import io.sentinelha.quorum.view.Term;
 
@@ -44,6 +45,12 @@ public interface SimulationObserver {
 
   /** A supervisor publishes an event. */
   default void announced(SimulatedSentinel who, Notice notice) {}
+
+  /** A supervisor's engine has taken a step, whose effects are yet to follow. */
+  default void stepped(SimulatedSupervisor who) {}
+
+  /** A server answers INFO. */
+  default void reported(SimulatedDataServer node, NodeInfo info) {}
 
   /** A supervisor requests a save of its state. */
   default void saveRequested(SimulatedSentinel who, DurableState state) {}
