@@ -11,16 +11,28 @@ final class AcknowledgedWrites {
 
   private final SimulationRun world;
   private final List<Integer> acknowledged = new ArrayList<>();
+  private final List<SimulationObserver> observers = new ArrayList<>();
 
   AcknowledgedWrites(SimulationRun world) {
     this.world = world;
+  }
+
+  /** The observer learns of all acknowledgements, also the earlier ones. */
+  void observe(SimulationObserver observer) {
+    observers.add(observer);
+    acknowledged.forEach(observer::acknowledged);
+  }
+
+  private void acknowledge(int id) {
+    acknowledged.add(id);
+    observers.forEach(observer -> observer.acknowledged(id));
   }
 
   /** Sends one write, which the server may reject or never acknowledge. */
   void write(SimulatedDataServer server) {
     int id = world.newWrite();
     if (server.isRunning() && server.write(id) == SimulatedDataServer.WriteResult.TAKEN) {
-      server.whenConfirmed(() -> acknowledged.add(id));
+      server.whenConfirmed(() -> acknowledge(id));
     }
   }
 

@@ -18,6 +18,7 @@ final class StockFaults {
   private final SimulationRun world;
   private final SplittableRandom random;
   private final AcknowledgedWrites writes;
+  private final StockErrorFaults errors;
 
   /** The servers that have crashed, and do not have every acknowledged write again yet. */
   private final List<SimulatedDataServer> recovering = new ArrayList<>();
@@ -34,6 +35,7 @@ final class StockFaults {
     this.world = world;
     this.random = world.newRandom();
     this.writes = writes;
+    this.errors = new StockErrorFaults(world);
     this.losesState = world.seed % 4 == 0;
     this.hasBursts = world.seed % 7 == 2;
   }
@@ -41,7 +43,7 @@ final class StockFaults {
   /** Begins one fault, which ends within 8 s. */
   void next() {
     forgetRecovered();
-    switch (random.nextInt(15)) {
+    switch (random.nextInt(19)) {
       case 0, 1, 2 -> crash(server());
       case 3, 11 -> {
         if (losesState) {
@@ -59,6 +61,10 @@ final class StockFaults {
       case 10 -> loseOnlyReplica();
       case 12 -> world.supervisors().forEach(this::crashSupervisor);
       case 13 -> any(world.servers()).aof.rewrite(world.scheduler.now());
+      case 14 -> flushTestData();
+      case 15 -> StockErrorFaults.failEverywhere(master());
+      case 16 -> skipCommand(any(world.servers()));
+      case 17 -> errors.resetStats();
       default -> switchOver(any(world.supervisors()));
     }
   }
@@ -67,12 +73,13 @@ final class StockFaults {
     recovering.removeIf(s ->
         s.isAlive()
             && (s.isLinked() || s.replication().goodReplicas(1_000) > 0)
+            && !s.data().hasGap()
             && writes.missingOn(s).isEmpty());
     hasLostData &= !recovering.isEmpty();
   }
 
   private void crash(SimulatedDataServer server) {
-    if (server.isAlive() && recovering.stream().allMatch(server::equals)) {
+    if (server.isAlive() && !server.data().hasGap() && recovering.stream().allMatch(server::equals)) {
       boolean mayBeOld = !server.syncsEveryWrite && random.nextBoolean();
       StartupData with =
           mayBeOld ? StartupData.OLD : any(List.of(StartupData.DATA, StartupData.EMPTY));
@@ -111,10 +118,46 @@ final class StockFaults {
     world.scheduler.in(5_000, () -> sometimesFlush(master));
   }
 
+  /** Many keys come and go, while a server or the supervisors may be away. */
+  private void flushTestData() {
+    SimulatedDataServer master = master();
+    if (master.isMaster() && master.isRunning()) {
+      master.addKeys(300);
+    }
+    world.scheduler.in(200, () -> crash(any(world.servers())));
+    world.scheduler.in(200 + random.nextInt(300), () -> flush(master));
+    if (random.nextBoolean()) {
+      world.scheduler.in(500, () -> world.supervisors().forEach(this::crashSupervisor));
+    }
+  }
+
   private void sometimesFlush(SimulatedDataServer master) {
-    if (master.isMaster() && master.isRunning() && random.nextInt(4) == 0) {
+    if (random.nextInt(4) == 0) {
+      flush(master);
+    }
+  }
+
+  private void flush(SimulatedDataServer master) {
+    if (master.isMaster() && master.isRunning()) {
       world.journal.note(master, "deletes all keys");
       master.append(Dataset.FLUSH);
+      master.stats.saved(master.data());
+    }
+  }
+
+  /** A skipped command is a loss of data, and only the supervisors' state may show it later. */
+  private void skipCommand(SimulatedDataServer replica) {
+    if (recovering.isEmpty()
+        && !losesState
+        && errors.skipCommand(replica, with -> restartIfAlive(replica, with))) {
+      recovering.add(replica);
+      hasLostData = true;
+    }
+  }
+
+  private void restartIfAlive(SimulatedDataServer server, StartupData with) {
+    if (server.isAlive()) {
+      restart(server, with);
     }
   }
 

@@ -13,7 +13,8 @@ import java.util.SplittableRandom;
 /**
  * One seed of {@code bin/sim --stock}: three Redis servers at write-safety lossless, which start
  * without a role, go through {@link StockFaults}. Clients write to every server through a proxy. In
- * some runs they send their own WAIT, and no member may leave.
+ * some runs they send their own WAIT, and no member may leave. {@link StockTruth} checks the facts
+ * of every decision.
  */
 public final class StockRun implements SimulationObserver {
 
@@ -114,6 +115,7 @@ public final class StockRun implements SimulationObserver {
 
   private void runFaults() {
     world.observe(this);
+    StockTruth.check(world, writes);
     keepWriting();
     world.runUntil("all supervisors know the group", world::isDiscoveryComplete, 15_000);
     world.run(2_000);
