@@ -80,7 +80,10 @@ final class StockTruth implements SimulationObserver {
   @Override
   public void reported(SimulatedDataServer server, NodeInfo info) {
     Dataset data = server.data();
-    histories.merge(data.stream(), data, (one, other) -> one.offset() > other.offset() ? one : other);
+    Dataset known = histories.get(data.stream());
+    if ((known == null || known.offset() < data.offset()) && !data.hasGap()) {
+      histories.put(data.stream(), data.copy());
+    }
     if (server.isMaster()) {
       masters.put(data.stream(), server);
     }
@@ -178,7 +181,8 @@ final class StockTruth implements SimulationObserver {
   private boolean includes(ReplicationPosition position, BitSet writes) {
     Dataset history = histories.get(position.id());
     return history == null
-        || contains(history.writesUpTo(Math.min(position.offset(), history.offset())), writes);
+        || history.offset() < position.offset()
+        || contains(history.writesUpTo(position.offset()), writes);
   }
 
   private static boolean contains(BitSet all, BitSet some) {

@@ -7,6 +7,7 @@ import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.MasterRegistry;
 import io.sentinelha.core.engine.model.MonitoredMaster;
+import io.sentinelha.core.engine.model.ServerFence;
 import io.sentinelha.quorum.stock.Facts;
 import java.lang.reflect.Field;
 import java.util.LinkedHashSet;
@@ -48,6 +49,7 @@ public final class DecisionProbe {
     if (!isFencing) {
       // The command that carries out the decision has ended the fence of its server.
       fences.answering().stream()
+          .filter(node -> node.fence.step() == ServerFence.Step.LOST && node.link.isOpenSince(since))
           .filter(node -> node.isFenced() && node.infoNotBefore() >= since)
           .forEach(fenced::add);
     }
