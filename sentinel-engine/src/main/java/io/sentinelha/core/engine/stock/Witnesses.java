@@ -5,6 +5,9 @@ import io.sentinelha.core.engine.failover.Fencing;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.LastInfo;
 import io.sentinelha.core.engine.model.MonitoredMaster;
+import io.sentinelha.quorum.stock.WitnessRule;
+import io.sentinelha.quorum.stock.WitnessRule.Link;
+import io.sentinelha.quorum.stock.WitnessRule.Observation;
 
 /**
  * Tracks which servers are witnesses. A server that has restarted is none until it has caught up
@@ -45,31 +48,39 @@ record Witnesses(MonitoredMaster master) {
     }
   }
 
-  /** By what this supervisor or a peer has seen, or else by what the server's INFO shows. */
   boolean isWitness(DataNode node) {
-    LastInfo info = node.info();
-    if (node.data().history().isEmpty() || info.isLoading() || hasLostData(node)) {
-      return false;
-    }
-    // An append-only file has no replication ID, so the first sync after a start is a full one.
-    boolean hadFullSync =
-        node.data().stats().isAppendOnly() && info.linkedUntil() != EngineTime.NEVER;
-    return node.witness.hasCaughtUp()
-        || master.stock.memory.witnesses().contains(info.runId())
-        || hadFullSync
-        || hasForkedSinceStart(node)
-        || isFormerMaster(node);
+    // The configured master may have started with its role, unless it may have been replaced.
+    boolean mayHaveRestartedAsMaster =
+        node.witness.hasRestarted()
+            || (node == master.node() && (!node.isFenced() || new PeerReports(master).isCertain()));
+    return new WitnessRule(
+            observation(node),
+            link(node.info()),
+            node.data().stats().isAppendOnly(),
+            node.data().hasForked(),
+            mayHaveRestartedAsMaster)
+        .isWitness();
   }
 
-  /** The configured master may instead have started with its role, if its settings allow that. */
-  private boolean isFormerMaster(DataNode node) {
-    boolean wasMaster =
-        node.data().stats().isAppendOnly()
-            || !node.info().isReplica()
-            || (node.info().wasNeverSynced() && node.data().hasForked());
-    return wasMaster
-        && !node.witness.hasRestarted()
-        && (node != master.node() || (node.isFenced() && !new PeerReports(master).isCertain()));
+  /** By this supervisor, before or after its own restart, or by a peer. */
+  private Observation observation(DataNode node) {
+    if (node.data().history().isEmpty() || node.info().isLoading() || hasLostData(node)) {
+      return Observation.LACKS_DATA;
+    }
+    return node.witness.hasCaughtUp() || isSaved(node)
+        ? Observation.CAUGHT_UP
+        : Observation.NOTHING;
+  }
+
+  private boolean isSaved(DataNode node) {
+    return master.stock.memory.witnesses().contains(node.info().runId());
+  }
+
+  private static Link link(LastInfo info) {
+    if (!info.isReplica()) {
+      return Link.MASTER;
+    }
+    return info.wasNeverSynced() ? Link.NEVER_LINKED : Link.LINKED;
   }
 
   /** Without a snapshot, only a promotion or a second sync gives a process a previous ID. */
