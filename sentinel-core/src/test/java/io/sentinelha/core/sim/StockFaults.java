@@ -79,7 +79,9 @@ final class StockFaults {
   }
 
   private void crash(SimulatedDataServer server) {
-    if (server.isAlive() && !server.data().hasGap() && recovering.stream().allMatch(server::equals)) {
+    if (server.isAlive()
+        && !server.data().hasGap()
+        && recovering.stream().allMatch(server::equals)) {
       boolean mayBeOld = !server.syncsEveryWrite && random.nextBoolean();
       StartupData with =
           mayBeOld ? StartupData.OLD : any(List.of(StartupData.DATA, StartupData.EMPTY));

@@ -49,7 +49,8 @@ public final class DecisionProbe {
     if (!isFencing) {
       // The command that carries out the decision has ended the fence of its server.
       fences.answering().stream()
-          .filter(node -> node.fence.step() == ServerFence.Step.LOST && node.link.isOpenSince(since))
+          .filter(
+              node -> node.fence.step() == ServerFence.Step.LOST && node.link.isOpenSince(since))
           .filter(node -> node.isFenced() && node.infoNotBefore() >= since)
           .forEach(fenced::add);
     }
