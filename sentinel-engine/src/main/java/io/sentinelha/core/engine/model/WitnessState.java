@@ -14,6 +14,7 @@ public final class WitnessState {
   private long firstSeenAt = EngineTime.NEVER;
   private boolean hasRestarted;
   private boolean hasCaughtUp;
+  private boolean wasMaster;
 
   /**
    * A position of the master after this process started, and so beyond all that earlier ones had.
@@ -24,12 +25,22 @@ public final class WitnessState {
     firstSeenAt = now;
     hasRestarted = isRestart;
     hasCaughtUp = false;
+    wasMaster = false;
     target = Optional.empty();
   }
 
   /** Whether this supervisor has seen another process at its address before. */
   public boolean hasRestarted() {
     return hasRestarted;
+  }
+
+  /** Whether this process has reported the master role. */
+  public boolean wasMaster() {
+    return wasMaster;
+  }
+
+  public void roleReported(boolean isMaster) {
+    wasMaster |= isMaster;
   }
 
   public boolean hasCaughtUp() {

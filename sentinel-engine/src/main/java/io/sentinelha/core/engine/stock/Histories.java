@@ -199,10 +199,15 @@ record Histories(MonitoredMaster master) {
         memory().witnesses().stream().filter(id -> running.contains(id) || running.contains(""));
     Stream<String> seen =
         master.nodes().stream()
-            .filter(n -> n.witness.hasCaughtUp() || ofPeer.contains(n.info().runId()))
+            .filter(n -> isBeyondDoubt(n) || ofPeer.contains(n.info().runId()))
             .map(n -> n.info().runId())
             .filter(StockMarks::canSave);
     master.remember(memory().withWitnesses(Stream.concat(kept, seen).distinct().toList()));
+  }
+
+  /** A master that has started with its role is not, while a replica may show that it lost data. */
+  private static boolean isBeyondDoubt(DataNode node) {
+    return node.witness.hasCaughtUp() && node.restartTracker.witnesses().isEmpty();
   }
 
   /** The process has ended. */

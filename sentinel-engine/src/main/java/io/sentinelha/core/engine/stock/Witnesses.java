@@ -17,6 +17,7 @@ record Witnesses(MonitoredMaster master) {
 
   /** Applies a node's INFO. This runs at every level, so that a group can be raised to lossless. */
   void reported(DataNode node) {
+    node.witness.roleReported(!node.info().isReplica());
     if (node.info().promotedAt() != EngineTime.NEVER && master.settings().isLossless()) {
       node.witness.leads();
     }
@@ -31,8 +32,10 @@ record Witnesses(MonitoredMaster master) {
     DataNode node = master.current();
     LastInfo info = node.info();
     boolean wasPromoted = info.promotedAt() != EngineTime.NEVER || hasForkedSinceStart(node);
-    if (wasPromoted && Fencing.of(master) == Fencing.REDIS) {
-      node.restartTracker.reset(); // A leader has compared its data with the replicas'.
+    // A leader has compared its data with the replicas', or it has not restarted after all.
+    boolean hasAllData = wasPromoted || (isSaved(node) && !node.witness.hasRestarted());
+    if (hasAllData && Fencing.of(master) == Fencing.REDIS) {
+      node.restartTracker.reset();
     }
     if (info.isReplica() || info.isLoading() || node.data().history().isEmpty()) {
       return;
@@ -93,12 +96,16 @@ record Witnesses(MonitoredMaster master) {
   /** Whether the master has come back with its role but without its data, or this is its copy. */
   boolean hasLostData(DataNode node) {
     DataNode own = master.node();
-    // Without a restart that was seen, keys that it has had since were deleted, not lost.
-    boolean mayHaveRestarted =
-        own.witness.hasRestarted() || !own.restartTracker.hasStartedWithKeys();
-    return mayHaveRestarted
+    return own.witness.wasMaster()
         && (node == own || node.data().hasIdOf(own.data()))
-        && master.topology.hasLostData();
+        && master.topology.hasLostData()
+        && (own.witness.hasRestarted() || hasRestartedUnseen());
+  }
+
+  /** Clients can delete keys, so a replica must also show a replication history before this one. */
+  private boolean hasRestartedUnseen() {
+    return master.replicas().stream()
+        .anyMatch(r -> r.data().history().isPresent() && master.topology.provesLoss(r));
   }
 
   /**
