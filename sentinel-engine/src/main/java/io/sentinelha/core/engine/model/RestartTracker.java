@@ -142,11 +142,6 @@ public final class RestartTracker {
     witnesses = List.of();
   }
 
-  /** Whether the present process had keys when it was first seen. */
-  public boolean hasStartedWithKeys() {
-    return start.filter(NodeData::hasKeys).isPresent();
-  }
-
   public List<Endpoint> witnesses() {
     return witnesses;
   }
