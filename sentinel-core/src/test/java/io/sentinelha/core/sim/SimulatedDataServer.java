@@ -570,7 +570,8 @@ public final class SimulatedDataServer extends SimulatedHost {
         reply = cannotSave ? PingReply.OTHER : reply;
         from.toClient(new Event.PingAnswered(from.link(), attempt, reply));
       }
-      case LinkRequest.Info _ -> answerInfo(from);
+      case LinkRequest.Info _ -> answerInfo(from, false);
+      case LinkRequest.FullInfo _ -> answerInfo(from, true);
       case LinkRequest.Hello hello -> {
         publish(hello.payload());
         if (startsWithoutRole && isMaster() && !areWritesPaused()) {
@@ -654,8 +655,8 @@ public final class SimulatedDataServer extends SimulatedHost {
     }
   }
 
-  private void answerInfo(SimulatedConnection to) {
-    Optional<NodeInfo> reply = refusesInfo ? Optional.empty() : Optional.of(info());
+  private void answerInfo(SimulatedConnection to, boolean isFull) {
+    Optional<NodeInfo> reply = refusesInfo ? Optional.empty() : Optional.of(info(isFull));
     reply.ifPresent(info -> world.observers().forEach(observer -> observer.reported(this, info)));
     to.toClient(new Event.InfoAnswered(to.link(), to.attempt(), reply));
   }
@@ -842,6 +843,10 @@ public final class SimulatedDataServer extends SimulatedHost {
 
   /** Its INFO reply. */
   NodeInfo info() {
+    return info(false);
+  }
+
+  private NodeInfo info(boolean isFull) {
     List<Endpoint> replicas = replication.attached();
     if (isUnrelated && !isStandalone && promotedAt < startedAt) {
       replicas.add(UNRELATED_REPLICA);
@@ -886,6 +891,7 @@ public final class SimulatedDataServer extends SimulatedHost {
             hasSkippedCommands,
             isAlwaysRedis && isAppendOnly ? aof.state(world.scheduler.now()) : AofState.NONE,
             hasSkippedCommands ? 1 : stats.unexpectedErrors(),
+            stats.moduleErrors(isFull),
             stats.backlogStart(isAlwaysRedis && replica && replication.linkDownSeconds() >= 0),
             memory.use(data.keys()),
             uptimeMillis() <= Timings.RECONNECTED),

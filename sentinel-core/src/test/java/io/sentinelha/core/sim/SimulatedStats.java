@@ -1,12 +1,19 @@
 package io.sentinelha.core.sim;
 
+import io.sentinelha.core.engine.ModuleErrors;
+import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /** The statistics by which a stock server's INFO shows failed commands, and full syncs. */
 final class SimulatedStats {
 
+  /** Empty without a module. */
+  String moduleVersion = "";
+
   private long unexpectedErrors;
   private long moduleFailures;
+  private long errorReplies;
   private long changesAtSave;
   private long backlogStart;
 
@@ -15,17 +22,25 @@ final class SimulatedStats {
     return unexpectedErrors;
   }
 
-  /** The {@code failed_calls} of the one module command in the model. */
-  long moduleFailures() {
-    return moduleFailures;
+  /** The model has one module command. */
+  ModuleErrors moduleErrors(boolean withFailedCalls) {
+    if (moduleVersion.isEmpty()) {
+      return ModuleErrors.NO_MODULES;
+    }
+    Map<String, Long> calls =
+        moduleFailures == 0 ? Map.of() : Map.of("bf.add@" + moduleVersion, moduleFailures);
+    return new ModuleErrors(
+        errorReplies, Optional.of(calls).filter(_ -> withFailedCalls || errorReplies == 0));
   }
 
   void commandSkipped() {
     unexpectedErrors++;
+    errorReplies++;
   }
 
   void moduleCommandFailed(boolean isFromMaster) {
     moduleFailures++;
+    errorReplies++;
     unexpectedErrors += isFromMaster ? 1 : 0;
   }
 
@@ -33,6 +48,7 @@ final class SimulatedStats {
   void reset() {
     unexpectedErrors = 0;
     moduleFailures = 0;
+    errorReplies = 0;
   }
 
   /** With a save point, FLUSHALL writes a snapshot. */
