@@ -179,7 +179,7 @@ final class SimulatedNode implements SimulatedParty {
   @Override
   public Optional<Event> execute(Effect.Send send, long now) {
     LinkRequest request = send.request();
-    if (request instanceof LinkRequest.Info) {
+    if (request instanceof LinkRequest.Info || request instanceof LinkRequest.FullInfo) {
       return last.filter(info -> reports || promoted)
           .map(info ->
               new Event.InfoAnswered(send.link(), send.attempt(), Optional.of(report(info, now))));

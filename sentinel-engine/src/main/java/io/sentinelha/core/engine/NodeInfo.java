@@ -413,6 +413,7 @@ public record NodeInfo(
           skipped > 0,
           isBundled || !flag("aof_enabled") ? AofState.NONE : aof(),
           skipped,
+          ModuleErrors.of(fields),
           isWhole ? number(text("repl_backlog_first_byte_offset")) : OptionalLong.empty(),
           new MemoryUse(
               count("maxmemory"),

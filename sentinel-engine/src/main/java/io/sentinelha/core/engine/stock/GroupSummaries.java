@@ -12,6 +12,7 @@ import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.failover.Fencing;
 import io.sentinelha.core.engine.failover.RemovalTracker;
+import io.sentinelha.core.engine.model.GroupSkips;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.PeerState;
 import io.sentinelha.core.engine.model.SummaryExchange;
@@ -53,6 +54,7 @@ record GroupSummaries(EngineContext ctx, MonitoredMaster master) {
     }
     boolean isAwaited =
         master.isDown()
+            || new GroupSkips(master).isAnyGapKnown()
             || peer.summary.isEarlierRelease()
             || !new PeerReports(master).isCertain()
             || new ReplicaSetProposals(ctx, master).differsFrom(peer);
