@@ -85,6 +85,7 @@ final class RequestWriter {
     switch (effect.request()) {
       case LinkRequest.Ping _ -> to.text(answer -> sink.accept(ping(answer)), "PING");
       case LinkRequest.Info _ -> to.text(answer -> sink.accept(info(answer)), "INFO");
+      case LinkRequest.FullInfo _ -> to.text(answer -> sink.accept(info(answer)), "INFO", "all");
       case LinkRequest.Hello hello -> {
         send(
             List.of("PUBLISH", HelloMessage.CHANNEL, hello.payload()),

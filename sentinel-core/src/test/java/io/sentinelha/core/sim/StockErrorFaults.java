@@ -20,11 +20,12 @@ final class StockErrorFaults {
 
   /** A module replicates a command that has failed, and it fails on the replicas too. */
   static void failEverywhere(SimulatedDataServer master) {
-    if (master.isMaster() && master.isRunning()) {
+    if (master.isMaster() && master.isRunning() && !master.stats.moduleVersion.isEmpty()) {
       master.world.journal.note(master, "replicates a command that has failed");
       master.stats.moduleCommandFailed(false);
       master.world.servers().stream()
           .filter(s -> s.isRunning() && s.isLinked() && s.data().sharesIdWith(master.data()))
+          .filter(replica -> !master.world.network.isCut(master, replica))
           .forEach(replica -> replica.stats.moduleCommandFailed(true));
     }
   }

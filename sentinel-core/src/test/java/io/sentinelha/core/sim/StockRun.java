@@ -51,6 +51,7 @@ public final class StockRun implements SimulationObserver {
   private void configure(SimulatedDataServer server) {
     server.isAlwaysRedis = true;
     server.startsWithoutRole = true;
+    server.stats.moduleVersion = world.seed % 13 < 9 ? "1" : "";
     server.isAppendOnly = world.seed % 3 != 0;
     server.syncsEveryWrite = world.seed % 3 == 1;
     server.refusesClientList = world.seed % 11 == 5;

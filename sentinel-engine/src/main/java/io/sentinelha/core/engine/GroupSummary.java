@@ -62,7 +62,8 @@ public record GroupSummary(
             StockFields.values(fields, "witness=").filter(StockMarks::canSave).toList(),
             forks,
             StockMarks.succession(marks(fields, "lineage="), forks),
-            Optional.empty()),
+            Optional.empty(),
+            SkipMemory.NONE),
         fields);
   }
 

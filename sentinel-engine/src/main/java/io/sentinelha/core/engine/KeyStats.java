@@ -9,7 +9,8 @@ import java.util.OptionalLong;
  * @param dropped keys that expired or were evicted since the start; only a master counts them
  * @param hasSkippedCommands Redis or Valkey has gone on after a command from its master or its
  *     append-only file failed. A bundled replica stops there instead
- * @param unexpectedErrors how often that has happened since the process started
+ * @param unexpectedErrors how often that has happened since the process started, or since CONFIG
+ *     RESETSTAT
  * @param backlogStart the first offset of a replication backlog that has never been full
  * @param hasJustStarted the process is as young as one that a supervisor has reconnected to at once
  */
@@ -21,6 +22,7 @@ public record KeyStats(
     boolean hasSkippedCommands,
     AofState aof,
     long unexpectedErrors,
+    ModuleErrors modules,
     OptionalLong backlogStart,
     MemoryUse memory,
     boolean hasJustStarted) {
@@ -42,6 +44,7 @@ public record KeyStats(
           false,
           AofState.NONE,
           0,
+          ModuleErrors.NO_MODULES,
           OptionalLong.empty(),
           MemoryUse.UNKNOWN,
           false);

@@ -44,7 +44,8 @@ public sealed interface LinkRequest
         LinkRequest.SaveConfig,
         LinkRequest.DisconnectReplicas,
         LinkRequest.ReadUserSource,
-        LinkRequest.RewriteFile {
+        LinkRequest.RewriteFile,
+        LinkRequest.FullInfo {
 
   /** Whether the node then writes its running settings to its configuration file. */
   default boolean rewritesConfig() {
@@ -58,6 +59,9 @@ public sealed interface LinkRequest
 
   @SuppressWarnings("AvoidCommonTypeNames") // Named after the command, also in recordings.
   record Info() implements LinkRequest {}
+
+  /** {@code INFO all}, which adds the command statistics. Answered by {@code InfoAnswered}. */
+  record FullInfo() implements LinkRequest {}
 
   /** Publish a hello on a data node, or send it to a peer. */
   record Hello(long masterId, String payload) implements LinkRequest {}

@@ -20,6 +20,8 @@ import java.util.stream.Stream;
  * succession=EPOCH:ID:OFFSET:COMMITTED,CLOSED_ID,...
  * set=EPOCH;LEADER;K/CONFIRMING,...;K/DECIDING,...
  * </pre>
+ *
+ * <p>{@link SkipMemory} has further ones.
  */
 public final class StockFields {
 
@@ -39,6 +41,7 @@ public final class StockFields {
     memory.leader().ifPresent(by -> fields.add(LEADER + by.epoch() + ":" + by.id()));
     memory.succession().ifPresent(last -> fields.add(SUCCESSION + format(last)));
     memory.replicaSet().ifPresent(saved -> fields.add(SET + format(saved)));
+    fields.addAll(memory.skips().fields());
     return fields;
   }
 
@@ -49,6 +52,7 @@ public final class StockFields {
         .flatMap(StockFields::succession)
         .map(last -> memory.withSuccession(Optional.of(last)))
         .orElse(memory)
+        .with(SkipMemory.parse(fields))
         .withLeader(
             values(fields, LEADER)
                 .map(MAKER::matcher)

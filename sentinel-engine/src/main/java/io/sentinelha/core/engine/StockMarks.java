@@ -57,7 +57,8 @@ public final class StockMarks {
         marks.namesAfter(WITNESS).filter(StockMarks::canSave).toList(),
         forks,
         succession(marks, forks),
-        Optional.empty());
+        Optional.empty(),
+        SkipMemory.NONE);
   }
 
   static ForkLog forks(Marks marks) {

@@ -8,7 +8,8 @@ import java.util.Optional;
 
 /**
  * What a supervisor saves about a lossless group of stock servers, which store none of it
- * themselves. Losing any part can make a failover wait, but cannot make it wrong.
+ * themselves. Losing any part can make a failover wait. Only {@code skips} is needed to keep it
+ * right, and only once a server has cleared its counter of errors.
  *
  * @param vouches whether it has forgotten no failover that it accepted after its master's
  * @param leader that has made the last configuration of which that is known
@@ -20,11 +21,18 @@ public record StockMemory(
     List<String> witnesses,
     ForkLog forks,
     Optional<Succession> succession,
-    Optional<ReplicaSetRecord> replicaSet) {
+    Optional<ReplicaSetRecord> replicaSet,
+    SkipMemory skips) {
 
   public static final StockMemory NONE =
       new StockMemory(
-          false, Optional.empty(), List.of(), ForkLog.NONE, Optional.empty(), Optional.empty());
+          false,
+          Optional.empty(),
+          List.of(),
+          ForkLog.NONE,
+          Optional.empty(),
+          Optional.empty(),
+          SkipMemory.NONE);
 
   /** A supervisor in one of its elections. */
   public record Leader(long epoch, String id) {}
@@ -34,26 +42,30 @@ public record StockMemory(
   }
 
   public StockMemory vouching(boolean value) {
-    return new StockMemory(value, leader, witnesses, forks, succession, replicaSet);
+    return new StockMemory(value, leader, witnesses, forks, succession, replicaSet, skips);
   }
 
   public StockMemory withLeader(Optional<Leader> by) {
-    return new StockMemory(vouches, by, witnesses, forks, succession, replicaSet);
+    return new StockMemory(vouches, by, witnesses, forks, succession, replicaSet, skips);
   }
 
   public StockMemory withWitnesses(List<String> runIds) {
-    return new StockMemory(vouches, leader, runIds, forks, succession, replicaSet);
+    return new StockMemory(vouches, leader, runIds, forks, succession, replicaSet, skips);
   }
 
   public StockMemory with(ForkLog log) {
-    return new StockMemory(vouches, leader, witnesses, log, succession, replicaSet);
+    return new StockMemory(vouches, leader, witnesses, log, succession, replicaSet, skips);
   }
 
   public StockMemory withSuccession(Optional<Succession> last) {
-    return new StockMemory(vouches, leader, witnesses, forks, last, replicaSet);
+    return new StockMemory(vouches, leader, witnesses, forks, last, replicaSet, skips);
   }
 
   public StockMemory withReplicaSet(Optional<ReplicaSetRecord> saved) {
-    return new StockMemory(vouches, leader, witnesses, forks, succession, saved);
+    return new StockMemory(vouches, leader, witnesses, forks, succession, saved, skips);
+  }
+
+  public StockMemory with(SkipMemory errors) {
+    return new StockMemory(vouches, leader, witnesses, forks, succession, replicaSet, errors);
   }
 }

@@ -93,6 +93,18 @@ final class StockMutationTest {
             "OLD",
             true),
         mutation(
+            "a key count outranks a saved run ID",
+            "engine.stock.Witnesses",
+            "isSaved(node) && !node.witness.hasRestarted()",
+            "false",
+            "StockEmptyMasterTest#aMasterWithASavedRunIdHasNotRestarted"),
+        mutation(
+            "gaps are not saved",
+            "engine.model.GroupSkips",
+            ".ifPresent(node.skips::restore)",
+            "",
+            "StockGapsTest#aGapOutlastsAResetAndARestartOfAllSupervisors"),
+        mutation(
             "replicas are attached without a majority",
             "engine.stock.MajorityCheck",
             "return isLeader() && master.hasMajority(",

@@ -232,7 +232,7 @@ public final class DataNode {
     infosPendingSince = isInfoPending() ? infosPendingSince : ctx.now;
     infoSentAt = ctx.now;
     pendingInfos++;
-    send(new LinkRequest.Info());
+    send(skips.needsFailedCalls ? new LinkRequest.FullInfo() : new LinkRequest.Info());
   }
 
   /** When the last INFO was requested; {@link EngineTime#NEVER} if a newer one is wanted. */

@@ -1,53 +1,192 @@
 package io.sentinelha.core.engine.model;
 
 import io.sentinelha.core.engine.KeyStats;
+import io.sentinelha.core.engine.NodeInfo;
+import io.sentinelha.core.engine.SkipMemory;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 
 /**
- * Whether a Redis or Valkey server lacks a write, because it could not run a command of its master.
- * Its counter of such errors outlives a full sync, so only growth counts.
+ * Whether a Redis or Valkey server has a gap: it lacks a write, because it could not run a command
+ * of its master. An error is a gap unless the master has failed in the same command. A full sync
+ * ends a gap, and the server's counter of errors shows neither: it outlives a full sync, and CONFIG
+ * RESETSTAT clears it.
  */
 public final class SkipCounter {
+
+  /** The cause of an error that no module's command explains. */
+  private static final String SKIP = "skip";
+
+  /** The same if a full sync may have followed while this supervisor was not looking. */
+  private static final String DOUBT = "doubt";
+
+  private static final long NONE_INHERITED = -1;
 
   private long count;
 
   /** The count when the data was last known to be complete. */
   private long settled;
 
+  /** The count up to which the causes are known. */
+  private long explained;
+
   /** The count at the first INFO, if the process is older than this supervisor's knowledge. */
   private long inherited;
 
+  /** Of the errors since the data was complete. */
+  private List<String> causes = List.of();
+
+  private List<String> harmless = List.of();
+  private Map<String, Long> failedCalls = Map.of();
   private OptionalLong backlogStart = OptionalLong.empty();
 
-  /**
-   * @param isFirstSeen whether this supervisor has seen no process at that address before
-   */
-  void processSeen(KeyStats stats, boolean isFirstSeen) {
-    count = 0;
-    settled = 0;
-    inherited = isFirstSeen ? stats.unexpectedErrors() : 0;
-    backlogStart = stats.backlogStart();
-  }
+  /** The server's count of all error replies when {@link #failedCalls} was read. */
+  private long repliesRead;
+
+  /** Whether its INFO must have the command statistics. */
+  boolean needsFailedCalls;
 
   /**
-   * @param lastOffset the replication offset in the previous INFO
    * @param leads whether it is the group's master, whose data is complete by definition
+   * @param isLossless at other levels, a reset ends a gap: a standby resets its nodes for a full
+   *     sync, which the INFO of a busy replica may not show
    */
-  void reported(KeyStats stats, long lastOffset, boolean leads) {
-    // Only a full sync starts a new backlog beyond the offset that the server had reached.
-    boolean hasSynced =
-        !stats.backlogStart().equals(backlogStart) && stats.backlogStart().orElse(0) > lastOffset;
-    settled = leads ? stats.unexpectedErrors() : hasSynced ? count : settled;
+  void reported(NodeInfo reply, LastInfo before, boolean leads, boolean isLossless) {
+    KeyStats stats = reply.keyStats();
+    boolean isNewProcess = !reply.runId().orElse(before.runId()).equals(before.runId());
+    if (isNewProcess || (!isLossless && wasReset(stats))) {
+      inherited = before.runId().isEmpty() ? stats.unexpectedErrors() : 0;
+      causes = List.of();
+      startCounting();
+    } else if (wasReset(stats)) {
+      if (count > explained) {
+        add(unknownCause());
+      }
+      inherited = NONE_INHERITED;
+      startCounting();
+    }
+    if (leads) {
+      settle(stats.unexpectedErrors());
+    } else if (!isNewProcess && hasSynced(reply, before)) {
+      settle(count); // Later errors may have followed the sync.
+    }
     count = stats.unexpectedErrors();
     backlogStart = stats.backlogStart();
+    if (stats.modules().failedCalls().isPresent()) {
+      explain(stats.modules().failedCalls().get());
+      repliesRead = stats.modules().errorReplies();
+    }
   }
 
-  /** Also true if the errors are older than the first INFO, and a full sync may have followed. */
+  boolean hasReadFailedCalls(KeyStats stats) {
+    return stats.modules().errorReplies() == repliesRead;
+  }
+
+  private boolean wasReset(KeyStats stats) {
+    Map<String, Long> now = stats.modules().failedCalls().orElse(failedCalls);
+    return stats.unexpectedErrors() < count
+        || failedCalls.entrySet().stream()
+            .anyMatch(was -> now.getOrDefault(was.getKey(), 0L) < was.getValue());
+  }
+
+  private void startCounting() {
+    count = 0;
+    settled = 0;
+    explained = 0;
+    failedCalls = Map.of();
+    repliesRead = 0;
+  }
+
+  private void settle(long errors) {
+    settled = errors;
+    explained = errors;
+    causes = List.of();
+  }
+
+  private boolean hasSynced(NodeInfo reply, LastInfo before) {
+    // A partial sync needs a position, and keeps its replication ID, at least as the previous one.
+    boolean hasOtherHistory =
+        before.data().history().isEmpty()
+            || reply
+                .history()
+                .filter(own -> own.forkedAt() < 0 && !before.data().hasId(own.id()))
+                .isPresent();
+    // Only a full sync starts a backlog beyond the position, or at it if there was one before.
+    OptionalLong start = reply.keyStats().backlogStart();
+    long position = before.offset() + (before.wasNeverSynced() ? 1 : 0);
+    return (hasOtherHistory && reply.linkUp().orElse(false) && !before.isLinked())
+        || (!start.equals(backlogStart) && start.orElse(0) > position);
+  }
+
+  /** Clients can cause failed calls too, which only makes the list of causes longer. */
+  private void explain(Map<String, Long> now) {
+    long unexplained = count - explained;
+    for (Map.Entry<String, Long> command : now.entrySet()) {
+      long failed = command.getValue() - failedCalls.getOrDefault(command.getKey(), 0L);
+      if (count > explained && failed > 0) {
+        add(command.getKey());
+        unexplained -= failed;
+      }
+    }
+    if (unexplained > 0) {
+      add(unknownCause());
+    }
+    explained = count;
+    failedCalls = now;
+  }
+
+  private String unknownCause() {
+    return count == inherited ? DOUBT : SKIP;
+  }
+
+  private void add(String cause) {
+    if (!causes.contains(cause)) {
+      List<String> all = new ArrayList<>(causes);
+      all.add(cause);
+      causes = List.copyOf(all);
+    }
+  }
+
+  /** Takes over what this supervisor had saved about the same process. */
+  void restore(SkipMemory.Errors saved) {
+    wasCompleteAt(saved.settled());
+    saved.causes().forEach(this::add);
+  }
+
+  /** The process has the data of one with a gap, or may have. */
+  void inheritGap(boolean isCertain) {
+    add(isCertain ? SKIP : DOUBT);
+  }
+
+  /** A supervisor has seen its data complete at this count of errors. */
+  void wasCompleteAt(long errors) {
+    if (errors == inherited && count >= errors) {
+      settled = Math.max(settled, errors);
+      explained = Math.max(explained, errors);
+      causes = causes.stream().filter(cause -> !cause.equals(DOUBT)).toList();
+    }
+  }
+
+  void excuse(List<String> commands) {
+    harmless = commands;
+  }
+
+  long settled() {
+    return settled;
+  }
+
+  List<String> causes() {
+    return causes;
+  }
+
+  /** Also true while the cause of an error is unknown, or a full sync may have followed it. */
   public boolean mayLackWrites() {
-    return count > settled;
+    return count > explained || !harmless.containsAll(causes);
   }
 
   boolean lacksWrites() {
-    return count > Math.max(settled, inherited);
+    return causes.stream().anyMatch(cause -> !cause.equals(DOUBT) && !harmless.contains(cause));
   }
 }

@@ -265,11 +265,8 @@ public final class Topology {
     if (isPromoted && provenance().mayHaveCopiedMaster(node)) {
       master.restartTracker.dismiss(node.address);
     }
-    if (!reply.runId().orElse(before.runId()).equals(before.runId())) {
-      node.skips.processSeen(reply.keyStats(), before.runId().isEmpty());
-    }
     boolean leads = node == master && reply.role().equals(Optional.of(Role.PRIMARY));
-    node.skips.reported(reply.keyStats(), before.offset(), leads);
+    node.skips.reported(reply, before, leads, group.settings.isLossless());
     LastInfo info =
         before.updatedBy(
             reply,

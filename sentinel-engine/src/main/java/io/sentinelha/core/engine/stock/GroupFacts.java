@@ -8,6 +8,7 @@ import io.sentinelha.core.engine.failover.Assessor;
 import io.sentinelha.core.engine.failover.ReplicaSelection;
 import io.sentinelha.core.engine.failover.ZoneRules;
 import io.sentinelha.core.engine.model.DataNode;
+import io.sentinelha.core.engine.model.GroupSkips;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.NodeSnapshot;
 import io.sentinelha.core.engine.model.SelectionContext;
@@ -88,7 +89,7 @@ record GroupFacts(EngineContext ctx, MonitoredMaster master) {
         isEmptied ? Server.Content.BLANK : content(node),
         isEmptied ? 0 : node.data().keys().orElse(0),
         node.file.state(),
-        node.skips.mayLackWrites(),
+        new GroupSkips(master).mayLackWrites(node),
         new Histories(master).stoppedAt(node));
   }
 

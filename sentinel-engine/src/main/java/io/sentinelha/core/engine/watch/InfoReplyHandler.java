@@ -11,6 +11,7 @@ import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.failover.CopyTracker;
 import io.sentinelha.core.engine.failover.RemovalTracker;
 import io.sentinelha.core.engine.model.DataNode;
+import io.sentinelha.core.engine.model.GroupSkips;
 import io.sentinelha.core.engine.model.LastInfo;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.standby.LinkWatch;
@@ -33,6 +34,7 @@ public record InfoReplyHandler(EngineContext ctx, MonitoredMaster master) {
     }
     LastInfo before = node.info();
     master.topology.applyInfo(node, info, ctx.now);
+    new GroupSkips(master).reported(node, before);
 
     info.role().ifPresent(role -> updateRole(node, role));
     master.protocolListeners().forEach(listener -> listener.infoApplied(node, info, before));
