@@ -21,6 +21,7 @@ final class StockTruth implements SimulationObserver {
 
   static final String WITNESS = "a witness has all that it confirmed";
   static final String FILE = "a complete file is complete";
+  static final String REWRITE = "a file that needs a rewrite is awaited";
   static final String BLANK = "a blank server has no data";
   static final String GAP = "a server without a gap has skipped nothing";
   static final String RESTARTED = "a restarted server has restarted";
@@ -137,6 +138,10 @@ final class StockTruth implements SimulationObserver {
       return Optional.of(WITNESS);
     } else if (fact.file() == Server.File.COMPLETE && !isFileComplete(facts, fact, server, truth)) {
       return Optional.of(FILE);
+    } else if (fact.file() == Server.File.PARTIAL
+        && server.syncsEveryWrite
+        && truth.isFileOutdated) {
+      return Optional.of(REWRITE);
     } else if ((isBlank && truth.writes.intersects(acknowledged)) || fact.keys() < truth.keys) {
       return Optional.of(BLANK);
     } else if (fact.progress() == Server.Progress.RESTARTED && !truth.wasRestarted) {
