@@ -44,12 +44,12 @@ final class SimulationTest {
   /** The hashes are the same on every JDK. They change when the protocol or the models change. */
   @ParameterizedTest
   @CsvSource({
-    "1, 76f5593b961ad1b1",
+    "1, 6d0769bde8b6b730",
     "2, 0b4559f76456f904",
-    "3, 809a9c3ae85231ec",
-    "4, 9502ffbe7c33404e",
-    "5, b0250390cc50a0dd",
-    "6, ded27603db132df8"
+    "3, af9f30aa3b9b610a",
+    "4, 8a04f89febdba1a7",
+    "5, 71ba3ae36515398e",
+    "6, 56405ed5b7259837"
   })
   void aSeedHasOneHistoryOnEveryMachine(long seed, String hash) {
     assertThat(String.format("%016x", SeedRun.of(seed).hash())).isEqualTo(hash);
