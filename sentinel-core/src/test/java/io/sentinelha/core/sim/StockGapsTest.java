@@ -2,9 +2,11 @@ package io.sentinelha.core.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.core.engine.SkipMemory;
 import io.sentinelha.core.sim.SimulatedDataServer.StartupData;
 import io.sentinelha.quorum.stock.Obstacle;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -51,6 +53,17 @@ final class StockGapsTest {
     master.restart(StartupData.EMPTY);
     world.runUntil(successor + " is the master", successor::isMaster, 10_000);
     group.writes.assertAllAreOn(successor);
+  }
+
+  @Test
+  void aReplicaOfAReplicaWithAGapMayHaveCopiedIt() {
+    skipAWrite();
+
+    other.replicaOf(Optional.of(preferred.address));
+    world.run(NOTICED_MILLIS);
+
+    SkipMemory saved = world.supervisor(1).disk().primaries().getFirst().stock().skips();
+    assertThat(saved.of(other.address)).get().matches(saved::showGap);
   }
 
   @Test

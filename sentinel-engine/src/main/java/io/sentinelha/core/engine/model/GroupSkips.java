@@ -23,6 +23,9 @@ public record GroupSkips(MonitoredMaster master) {
     } else if (saved.filter(memory()::showGap).isPresent() && mayHaveOldData(node)) {
       node.skips.inheritGap(node.info().wasNeverSynced());
     }
+    if (mayHaveCopiedGap(node)) {
+      node.skips.inheritGap(true);
+    }
     if (node.data().stats().modules().errorReplies() > 0
         || hasErrors(node)
         || !node.skips.causes().isEmpty()
@@ -47,6 +50,16 @@ public record GroupSkips(MonitoredMaster master) {
   public boolean isAnyGapKnown() {
     return Stream.concat(Stream.of(memory()), peers())
         .anyMatch(known -> known.servers().stream().anyMatch(known::showGap));
+  }
+
+  /** A full sync from another replica copies that one's gap, and counts no error. */
+  private boolean mayHaveCopiedGap(DataNode node) {
+    return master.settings().isLossless()
+        && master
+            .topology
+            .upstream(node)
+            .filter(source -> source.info().isReplica() && source.skips.lacksWrites())
+            .isPresent();
   }
 
   private static boolean isOf(Errors errors, DataNode node) {
