@@ -36,8 +36,12 @@ final class StockFaults {
     this.random = world.newRandom();
     this.writes = writes;
     this.errors = new StockErrorFaults(world);
-    this.losesState = world.seed % 4 == 0;
+    this.losesState = losesState(world.seed);
     this.hasBursts = world.seed % 7 == 2;
+  }
+
+  static boolean losesState(long seed) {
+    return seed % 4 == 0;
   }
 
   /** Begins one fault, which ends within 8 s. */
