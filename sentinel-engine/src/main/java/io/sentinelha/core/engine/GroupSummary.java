@@ -45,7 +45,7 @@ public record GroupSummary(
             new GroupSummary(
                 master,
                 addresses(fields, "replica=").toList(),
-                StockFields.values(fields, "return=")
+                NamedFields.values(fields, "return=")
                     .flatMap(value -> Removal.parse(List.of(value.split(","))).stream())
                     .filter(removal -> !removal.isInEffect())
                     .toList(),
@@ -59,7 +59,7 @@ public record GroupSummary(
         new StockMemory(
             fields.contains("vouches=1"),
             Optional.empty(),
-            StockFields.values(fields, "witness=").filter(StockMarks::canSave).toList(),
+            NamedFields.values(fields, "witness=").filter(StockMarks::canSave).toList(),
             forks,
             StockMarks.succession(marks(fields, "lineage="), forks),
             Optional.empty(),
@@ -69,8 +69,8 @@ public record GroupSummary(
 
   private static Optional<Sender> sender(List<String> fields) {
     Optional<String> confirmations =
-        StockFields.values(fields, "k=").filter(k -> k.matches("[1-9]\\d{0,8}")).findFirst();
-    return StockFields.values(fields, "config=")
+        NamedFields.values(fields, "k=").filter(k -> k.matches("[1-9]\\d{0,8}")).findFirst();
+    return NamedFields.values(fields, "config=")
         .filter(epoch -> epoch.matches("\\d{1,18}") && confirmations.isPresent())
         .findFirst()
         .map(epoch ->
@@ -78,15 +78,15 @@ public record GroupSummary(
                 Long.parseLong(epoch),
                 Integer.parseInt(confirmations.orElseThrow()),
                 fields.contains("saved=1"),
-                StockFields.values(fields, "wants=").findFirst().flatMap(StockFields::servers)));
+                NamedFields.values(fields, "wants=").findFirst().flatMap(StockFields::servers)));
   }
 
   private static Marks marks(List<String> fields, String key) {
-    return StockFields.values(fields, key).findFirst().flatMap(Marks::parse).orElse(Marks.NONE);
+    return NamedFields.values(fields, key).findFirst().flatMap(Marks::parse).orElse(Marks.NONE);
   }
 
   private static Stream<Endpoint> addresses(List<String> fields, String key) {
-    return StockFields.values(fields, key)
+    return NamedFields.values(fields, key)
         .flatMap(value -> Endpoint.parse(value).filter(Endpoint::isReachable).stream())
         .flatMap(at ->
             HostName.canonical(at.host()).map(host -> new Endpoint(host, at.port())).stream());

@@ -69,8 +69,8 @@ public record SkipMemory(List<String> harmless, List<Errors> servers) {
   /** A field that is unknown or malformed is skipped. */
   static SkipMemory parse(List<String> fields) {
     return new SkipMemory(
-        StockFields.values(fields, HARMLESS).filter(NAME.asMatchPredicate()).toList(),
-        StockFields.values(fields, ERRORS).flatMap(text -> errors(text).stream()).toList());
+        NamedFields.values(fields, HARMLESS).filter(NAME.asMatchPredicate()).toList(),
+        NamedFields.values(fields, ERRORS).flatMap(text -> errors(text).stream()).toList());
   }
 
   private static Optional<Errors> errors(String text) {

@@ -1,5 +1,7 @@
 package io.sentinelha.core.engine;
 
+import static io.sentinelha.core.engine.NamedFields.values;
+
 import io.sentinelha.quorum.history.ReplicationPosition;
 import io.sentinelha.quorum.stock.ReplicaSetRecord;
 import io.sentinelha.quorum.stock.ServerSet;
@@ -61,10 +63,6 @@ public final class StockFields {
                 .map(parts ->
                     new StockMemory.Leader(Long.parseLong(parts.group(1)), parts.group(2))))
         .withReplicaSet(values(fields, SET).findFirst().flatMap(StockFields::replicaSet));
-  }
-
-  static Stream<String> values(List<String> fields, String name) {
-    return fields.stream().filter(f -> f.startsWith(name)).map(f -> f.substring(name.length()));
   }
 
   private static String format(Succession last) {
