@@ -67,6 +67,27 @@ final class StockGapsTest {
   }
 
   @Test
+  void anEarlierFailureOfAModuleExcusesNoSkip() {
+    master.stats.moduleCommandFailed(false);
+    preferred.stats.moduleCommandFailed(false); // A client has sent it to the replica.
+    world.run(2 * NOTICED_MILLIS);
+
+    skipAWrite();
+
+    assertSuccessorIs(other);
+  }
+
+  @Test
+  void theReplicasOfARestartedMasterInheritNoErrorFromItsFile() {
+    master.kill();
+    master.restart();
+    master.stats.commandSkipped();
+
+    world.runUntil("a replica takes over", preferred::isMaster, 10_000);
+    group.writes.assertAllAreOn(preferred);
+  }
+
+  @Test
   void anErrorThatTheMasterHasTooIsNoGap() {
     StockErrorFaults.failEverywhere(master);
     world.run(NOTICED_MILLIS);

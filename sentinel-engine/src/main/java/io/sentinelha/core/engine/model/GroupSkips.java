@@ -55,6 +55,7 @@ public record GroupSkips(MonitoredMaster master) {
   /** A full sync from another replica copies that one's gap, and counts no error. */
   private boolean mayHaveCopiedGap(DataNode node) {
     return master.settings().isLossless()
+        && node.info().isLinked()
         && master
             .topology
             .upstream(node)
@@ -138,18 +139,18 @@ public record GroupSkips(MonitoredMaster master) {
   }
 
   /**
-   * A lossless group reads its master's failures before any replica reports one, because the master
-   * may be dead by then.
+   * A lossless group reads every server's failures before a replica reports one. The master may be
+   * dead by then, and a replica's earlier failures would seem to explain its error.
    */
   private void chooseInfo(DataNode node) {
     KeyStats stats = node.data().stats();
+    boolean isUnread = !node.skips.hasReadFailedCalls(stats);
     boolean isNeeded =
         stats.modules().errorReplies() > 0
-            && (node == master.current()
-                ? !node.skips.hasReadFailedCalls(stats)
-                    && (master.settings().isLossless()
-                        || master.nodes().stream().anyMatch(GroupSkips::hasErrors))
-                : hasErrors(node));
+            && ((master.settings().isLossless() && isUnread)
+                || (node == master.current()
+                    ? isUnread && master.nodes().stream().anyMatch(GroupSkips::hasErrors)
+                    : hasErrors(node)));
     if (isNeeded && !node.skips.needsFailedCalls) {
       node.scheduleInfo();
     }
