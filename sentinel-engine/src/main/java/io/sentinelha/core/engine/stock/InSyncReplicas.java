@@ -38,7 +38,7 @@ record InSyncReplicas(EngineContext ctx, MonitoredMaster master) {
   private static final long SHARED_MILLIS = 4 * Timings.WATCH_POLL;
 
   /** After this time, a leader tries again whether it may close the proxies' connections. */
-  private static final long REFUSAL_MILLIS = 60_000;
+  static final long REFUSAL_MILLIS = 60_000;
 
   void masterReported(NodeInfo info) {
     List<Endpoint> acknowledging = new ArrayList<>(info.replicas());

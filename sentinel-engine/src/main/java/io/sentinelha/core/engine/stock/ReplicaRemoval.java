@@ -72,9 +72,9 @@ record ReplicaRemoval(EngineContext ctx, MonitoredMaster master) {
             && (peers.mayBeCertain() || !peers.areComplete())
             && withoutLeaving(sets.known()).canConfirm();
     return Optional.of(
-            "NOQUORUM %s has not left the replica set, which needs a majority of the supervisors:"
+            "NOQUORUM %s has not left the replica set, which needs a majority of the supervisors"
                     .formatted(address)
-                + " see 'sentinel status', and repeat the command")
+                + " and the quorum: start supervisors or lower the quorum, and repeat the command")
         .filter(any -> isMember && mayLeave);
   }
 

@@ -30,6 +30,8 @@ record ReplicaSetProposals(EngineContext ctx, MonitoredMaster master) {
     boolean isUnfinished =
         sets().own().filter(saved -> !saved.isSettled()).isPresent()
             && master.stock.settling.isEmpty()
+            && (new InSyncReplicas(ctx, master).whyMembersStay().isEmpty()
+                || new ReplicaSetSettling(ctx, master).isOnlyRemoval())
             && ctx.isDue(
                 master.stock.configuredAt
                     + new LeaderPace(ctx, master).atLeast(Timings.UNATTENDED_SWITCH))

@@ -28,6 +28,18 @@ record ReplicaSetSettling(EngineContext ctx, MonitoredMaster master) {
 
   void run() {
     master.stock.settling.ifPresent(this::advance);
+    master.stock.refusal.filter(_ -> master.stock.settling.isEmpty()).ifPresent(this::askAgain);
+  }
+
+  /** Finds out without an election whether an unfinished change would still be refused. */
+  private void askAgain(StockState.Refusal refusal) {
+    if (new ReplicaSets(ctx, master).own().filter(saved -> !saved.isSettled()).isPresent()
+        && ctx.isDue(refusal.at() + InSyncReplicas.REFUSAL_MILLIS / 2)
+        && new InSyncReplicas(ctx, master).isMasterWorking()
+        && master.current().link.canSend(1)) {
+      master.stock.refusal = Optional.of(new StockState.Refusal(refusal.error(), ctx.now));
+      master.current().send(new LinkRequest.CloseBarriers());
+    }
   }
 
   private void advance(Settling settling) {
@@ -80,7 +92,7 @@ record ReplicaSetSettling(EngineContext ctx, MonitoredMaster master) {
   }
 
   /** Without the right to close connections, only an operator can take a server out. */
-  private boolean isOnlyRemoval() {
+  boolean isOnlyRemoval() {
     return master
         .stock
         .memory

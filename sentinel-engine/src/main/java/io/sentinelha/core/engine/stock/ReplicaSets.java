@@ -34,6 +34,14 @@ record ReplicaSets(EngineContext ctx, MonitoredMaster master) {
     ServerSet known = known(peers.confirmations());
     ServerSet deciding =
         here(ReplicaSetRecord.forFailover(peers.replicaSets(), master.voters(), known));
+    ServerSet remaining =
+        new ServerSet(
+            deciding.members().stream().filter(name -> !isRemoved(name)).toList(),
+            deciding.confirmations());
+    if (!remaining.canConfirm() && !remaining.equals(deciding)) {
+      // No record settles with so few members. The removal has waited until they had all writes.
+      return remaining.union(known);
+    }
     return deciding.contains(name(master.node())) ? deciding : deciding.union(known);
   }
 
