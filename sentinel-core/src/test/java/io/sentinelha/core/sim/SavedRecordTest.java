@@ -1,10 +1,12 @@
 package io.sentinelha.core.sim;
 
 import static io.sentinelha.core.sim.SimulationRun.MASTER;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.config.StateChanges;
 import io.sentinelha.core.engine.CopyState;
+import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.LineChange;
 import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.sim.SimulatedDataServer.StartupData;
@@ -98,7 +100,8 @@ final class SavedRecordTest extends StockScenario {
   }
 
   private CopyState savedStateOf(SimulatedDataServer node) {
-    return world.supervisor(1).disk().primaries().getFirst().copies().get(node.address).state();
+    DurableState.Primary saved = world.supervisor(1).disk().primaries().getFirst();
+    return requireNonNull(saved.copies().get(node.address)).state();
   }
 
   @Test
