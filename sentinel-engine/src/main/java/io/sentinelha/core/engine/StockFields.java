@@ -1,7 +1,5 @@
 package io.sentinelha.core.engine;
 
-import static io.sentinelha.core.engine.NamedFields.values;
-
 import io.sentinelha.quorum.history.ReplicationPosition;
 import io.sentinelha.quorum.stock.ReplicaSetRecord;
 import io.sentinelha.quorum.stock.ServerSet;
@@ -49,20 +47,21 @@ public final class StockFields {
 
   /** Adds these fields to a memory. One that is unknown or malformed is skipped. */
   public static StockMemory addTo(StockMemory memory, List<String> fields) {
-    return values(fields, SUCCESSION)
+    return NamedFields.values(fields, SUCCESSION)
         .findFirst()
         .flatMap(StockFields::succession)
         .map(last -> memory.withSuccession(Optional.of(last)))
         .orElse(memory)
         .with(SkipMemory.parse(fields))
         .withLeader(
-            values(fields, LEADER)
+            NamedFields.values(fields, LEADER)
                 .map(MAKER::matcher)
                 .filter(Matcher::matches)
                 .findFirst()
                 .map(parts ->
                     new StockMemory.Leader(Long.parseLong(parts.group(1)), parts.group(2))))
-        .withReplicaSet(values(fields, SET).findFirst().flatMap(StockFields::replicaSet));
+        .withReplicaSet(
+            NamedFields.values(fields, SET).findFirst().flatMap(StockFields::replicaSet));
   }
 
   private static String format(Succession last) {
