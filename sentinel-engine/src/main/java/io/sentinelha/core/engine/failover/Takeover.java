@@ -59,6 +59,11 @@ public record Takeover(EngineContext ctx, MonitoredMaster master) {
   public void byPeer(Endpoint named, boolean hasVoted) {
     DataNode next = master.replica(named).orElse(master.node());
     boolean stays = named.equals(master.node().address);
+    // The leader may have chosen the process before this one.
+    boolean hasRestartedWithLess =
+        copies().stateOf(next) == CopyState.COVERED
+            && !next.info().isReplica()
+            && next.data().stats().hasJustStarted();
     boolean isSafe =
         stays
             || (next != master.node()
@@ -70,7 +75,7 @@ public record Takeover(EngineContext ctx, MonitoredMaster master) {
       }
     }
     if (next != master.node() && copies().isTracked()) {
-      copies().set(next, CopyState.CURRENT);
+      copies().set(next, hasRestartedWithLess ? CopyState.COVERED : CopyState.CURRENT);
     }
     expireReports();
   }
