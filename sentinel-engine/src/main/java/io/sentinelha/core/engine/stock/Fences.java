@@ -72,7 +72,7 @@ record Fences(EngineContext ctx, MonitoredMaster master) {
       return;
     }
     node.task.replicaOfTarget = Optional.empty(); // A refusal must not repeat an earlier REPLICAOF.
-    new FileRepair(ctx, master, node).readSettings();
+    FileSettingsQuery.send(node, ctx.now);
     boolean abortsFailover = new RoleCommands(ctx, master).abortsFailover(node);
     node.send(
         new LinkRequest.ChangeRole(

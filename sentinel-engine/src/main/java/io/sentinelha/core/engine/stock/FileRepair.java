@@ -41,13 +41,8 @@ record FileRepair(EngineContext ctx, MonitoredMaster master, DataNode node) {
         && (askedAt == EngineTime.NEVER
             || ctx.now >= askedAt + ctx.tuning.of(TunablePeriod.INFO_PERIOD)
             || (repair().isPresent() && node.file.retry.isDue(ctx.now)))) {
-      readSettings();
+      FileSettingsQuery.send(node, ctx.now);
     }
-  }
-
-  void readSettings() {
-    node.file.askedAt = ctx.now;
-    node.send(new LinkRequest.ReadFileSettings());
   }
 
   void settingsRead(Optional<FileSettings> found) {
@@ -60,7 +55,7 @@ record FileRepair(EngineContext ctx, MonitoredMaster master, DataNode node) {
       node.file.retry.sent(ctx.now);
       node.send(new LinkRequest.SetConfig(node.file.corrections(), true));
       node.file.corrections().forEach(to -> publish(to.name() + " " + to.value()));
-      readSettings();
+      FileSettingsQuery.send(node, ctx.now);
     }
     repair()
         .ifPresent(request -> {
