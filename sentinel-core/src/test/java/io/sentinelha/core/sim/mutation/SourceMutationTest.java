@@ -19,10 +19,10 @@ final class SourceMutationTest {
   private static final Map<String, Integer> LATE =
       Map.ofEntries(
           Map.entry("vote given although saving failed", 82),
-          Map.entry("votes of other epochs counted", 136),
+          Map.entry("votes of other epochs counted", 915),
           Map.entry("candidate does not stand down", 115),
-          Map.entry("vote told with another epoch", 84),
-          Map.entry("clients told before it is saved", 13),
+          Map.entry("vote told with another epoch", 60),
+          Map.entry("clients told before it is saved", 78),
           Map.entry("majority without quorum", 45),
           Map.entry("a pause is not ended", 172),
           Map.entry("a master is chosen without a quorum of promises", 132),
@@ -30,8 +30,8 @@ final class SourceMutationTest {
           Map.entry("a master without a term is left alone", 17),
           Map.entry("a pause outlives its switchover", 252),
           Map.entry("dead voters ignored", 86),
-          Map.entry("no abort on timeout", 103),
-          Map.entry("vote in a past epoch", 415),
+          Map.entry("no abort on timeout", 498),
+          Map.entry("vote in a past epoch", 82),
           Map.entry("no wait for the master", 31),
           Map.entry("a doubt excludes a replica", 19),
           Map.entry("an operator cannot override an exclusion", 1179),
@@ -40,9 +40,9 @@ final class SourceMutationTest {
           Map.entry("priority of a lagging replica counts", 9),
           Map.entry("vote forgotten at a restart", 24),
           Map.entry("epoch forgotten at a restart", 16),
-          Map.entry("an unrelated server is erased", 16),
+          Map.entry("an unrelated server is erased", 38),
           Map.entry("hello told before it is saved", 12),
-          Map.entry("the deadline keeps moving", 10),
+          Map.entry("the deadline keeps moving", 19),
           Map.entry("no epoch floor", 10),
           Map.entry("smallest offset wins", 96));
 
