@@ -115,6 +115,7 @@ record NodeEvents(
   }
 
   private void infoAnswered(NodeInfo info) {
+    node.noteIfEmpty(info);
     if (new AddressReuse(ctx, registry, master).admits(node, info)) {
       new InfoReplyHandler(ctx, master).process(node, info);
       new MasterDrain(ctx, master).infoReceived(node);

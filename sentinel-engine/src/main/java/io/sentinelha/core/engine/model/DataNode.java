@@ -1,5 +1,6 @@
 package io.sentinelha.core.engine.model;
 
+import io.sentinelha.core.engine.KeyStats;
 import io.sentinelha.core.engine.DataOrder;
 import io.sentinelha.core.engine.Effect.Audience;
 import io.sentinelha.core.engine.Endpoint;
@@ -74,6 +75,9 @@ public final class DataNode {
 
   private Provenance provenance = Provenance.NONE;
 
+  /** The run ID of the last process that had no keys, or had just started without any. */
+  private Optional<String> emptyProcess = Optional.empty();
+
   /** The replicas that were attached to it while it was a member. They outlive its restart. */
   List<Endpoint> ownReplicas = List.of();
 
@@ -131,6 +135,20 @@ public final class DataNode {
 
   void observe(Provenance.Evidence evidence) {
     provenance = provenance.after(evidence);
+  }
+
+  /** Call this for every INFO reply, even one that is set aside: only an early one shows it. */
+  public void noteIfEmpty(NodeInfo reply) {
+    KeyStats stats = reply.keyStats();
+    boolean hasStartedEmpty = stats.hasJustStarted() && stats.load() == KeyStats.Load.NOTHING;
+    if (!reply.isLoading() && (reply.keys().orElse(-1) == 0 || hasStartedEmpty)) {
+      emptyProcess = Optional.of(reply.runId().orElse(info.runId()));
+    }
+  }
+
+  /** Whether clients have written all keys of this process since this supervisor first saw it. */
+  boolean wasSeenEmpty() {
+    return emptyProcess.equals(Optional.of(info.runId()));
   }
 
   /** Whether it has keys that the other node, which started empty, has never received. */

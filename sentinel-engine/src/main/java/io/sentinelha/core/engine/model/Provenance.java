@@ -5,7 +5,7 @@ package io.sentinelha.core.engine.model;
  * belongs to the group, and is not saved. {@link #after} has all transitions, and {@link
  * ProvenanceRules} finds the evidence for them in INFO replies and failovers.
  */
-record Provenance(Affiliation affiliation, Past past, Start start) {
+record Provenance(Affiliation affiliation, Past past) {
 
   /** Whether the server process was seen to belong to the group, or to belong elsewhere. */
   enum Affiliation {
@@ -24,12 +24,6 @@ record Provenance(Affiliation affiliation, Past past, Start start) {
     MASTER
   }
 
-  /** Whether the process was seen to start empty, so that the group's clients wrote its keys. */
-  enum Start {
-    UNSEEN,
-    SEEN_EMPTY
-  }
-
   enum Evidence {
     /** Another process answers at its address. */
     RESTARTED,
@@ -43,25 +37,22 @@ record Provenance(Affiliation affiliation, Past past, Start start) {
     NO_RELATION_SHOWN,
     /** It was discovered after an election, whose leader may have promoted it. */
     DISCOVERED_AFTER_ELECTION,
-    CHOSEN_AS_MASTER,
-    /** It has no keys, or has just started without any. */
-    SEEN_EMPTY
+    CHOSEN_AS_MASTER
   }
 
   static final Provenance NONE =
-      new Provenance(Affiliation.UNKNOWN, Past.NEVER_MASTER, Start.UNSEEN);
+      new Provenance(Affiliation.UNKNOWN, Past.NEVER_MASTER);
 
   Provenance after(Evidence evidence) {
     return switch (evidence) {
       case RESTARTED ->
           new Provenance(
-              Affiliation.UNKNOWN, past == Past.MASTER ? past : Past.NEVER_MASTER, Start.UNSEEN);
+              Affiliation.UNKNOWN, past == Past.MASTER ? past : Past.NEVER_MASTER);
       case RELATED_TO_MASTER -> with(Affiliation.MEMBER);
       case LINKED_ELSEWHERE, HAS_OTHER_DATA -> with(Affiliation.UNRELATED);
       case NO_RELATION_SHOWN -> with(Affiliation.UNKNOWN);
       case DISCOVERED_AFTER_ELECTION -> with(Past.UNKNOWN);
       case CHOSEN_AS_MASTER -> with(Past.MASTER);
-      case SEEN_EMPTY -> new Provenance(affiliation, past, Start.SEEN_EMPTY);
     };
   }
 
@@ -79,10 +70,10 @@ record Provenance(Affiliation affiliation, Past past, Start start) {
   }
 
   private Provenance with(Affiliation next) {
-    return new Provenance(next, past, start);
+    return new Provenance(next, past);
   }
 
   private Provenance with(Past next) {
-    return new Provenance(affiliation, next, start);
+    return new Provenance(affiliation, next);
   }
 }

@@ -19,11 +19,6 @@ record ProvenanceRules(DataNode master, Map<Endpoint, DataNode> replicas) {
     if (!info.runId().equals(before.runId()) && !before.runId().isEmpty()) {
       node.observe(Evidence.RESTARTED);
     }
-    KeyStats stats = node.data().stats();
-    boolean hasStartedEmpty = stats.hasJustStarted() && stats.load() == KeyStats.Load.NOTHING;
-    if (!info.isLoading() && (node.data().isEmpty() || hasStartedEmpty)) {
-      node.observe(Evidence.SEEN_EMPTY);
-    }
   }
 
   void masterReported(LastInfo before) {
@@ -75,7 +70,7 @@ record ProvenanceRules(DataNode master, Map<Endpoint, DataNode> replicas) {
             || (stats.load() == KeyStats.Load.DATA && stats.isAppendOnly());
     // RoutinesTest.aReplicaThatReturnsAsAMasterAndIsWrittenToIsDemoted
     boolean mayHaveClients =
-        node.provenance().start() == Provenance.Start.SEEN_EMPTY
+        node.wasSeenEmpty()
             || node.provenance().past() != Provenance.Past.NEVER_MASTER;
     return !node.info().isReplica() && !mayHaveLoadedCopy && !mayHaveClients;
   }

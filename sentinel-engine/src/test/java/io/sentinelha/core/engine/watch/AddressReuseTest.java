@@ -174,6 +174,28 @@ final class AddressReuseTest {
     assertThat(subject.announced()).noneMatch(line -> line.startsWith("+convert-to-slave"));
   }
 
+  /** Clients write to it while its INFO is set aside, so only the first reply shows its start. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aLoneServerIsDemotedOnceItsNameResolvesIfItWasSeenToStartEmpty(boolean wasSeenEmpty) {
+    String master = "run_id:a\r\nrole:master" + data("group");
+    String started = NEW_MASTER + "\r\nrdb_last_load_keys_loaded:0\r\n# Keyspace";
+    String written = started + "\r\ndb0:keys=5,expires=0";
+    failLookup(REPLICA);
+    subject.answerInfo(REPLICA, wasSeenEmpty ? started : written);
+    reportUntilDown(REPLICA, written, MASTER, master);
+
+    resolve(REPLICA, "10.0.0.2");
+    subject.advance(500);
+    subject.connect(REPLICA);
+    keepReporting(master, written);
+
+    assertThat(subject.announced().stream().anyMatch(line -> line.startsWith("+slave-left-alone")))
+        .isNotEqualTo(wasSeenEmpty);
+    assertThat(subject.announced().stream().anyMatch(line -> line.startsWith("+convert-to-slave")))
+        .isEqualTo(wasSeenEmpty);
+  }
+
   /** It has loaded a snapshot, or no replica has data that could replace its own. */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
