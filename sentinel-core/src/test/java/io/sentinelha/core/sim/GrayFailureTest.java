@@ -246,6 +246,43 @@ final class GrayFailureTest {
   }
 
   @Test
+  void anOperatorReplacesAMasterThatNoReplicaHasEverReached() {
+    SimulationRun world = group(2, GUARDED);
+    world.data(2).setPriority(1);
+    world.data(1).kill();
+    world.network.cut(world.data(2), world.data(1));
+    world.network.cut(world.data(2), world.data(3));
+    awaitPromotion(world, USUAL_FAILOVER_MILLIS);
+    world.data(1).restart();
+    world.run(2 * TIMEOUT_MILLIS);
+    assertThat(promotions(world)).isOne();
+
+    command(world, id -> new Event.ForceFailover(id, MASTER));
+
+    awaitWrite(world, TIMEOUT_MILLIS);
+    assertThat(world.data(3).isMaster()).isTrue();
+  }
+
+  @Test
+  void aServerThatWasIsolatedRanksBelowAnEqualReplica() {
+    SimulationRun world = group(2, GUARDED);
+    world.data(2).setPriority(1);
+    cutReplicas(world);
+    awaitPromotion(world, 10_000);
+    world.network.heal();
+    world.isolate(world.clients().get(0));
+    world.run(TIMEOUT_MILLIS);
+
+    world.data(2).kill();
+    world.runUntil("another is promoted", () -> promotions(world) == 2, USUAL_FAILOVER_MILLIS);
+    world.run(3_000);
+
+    assertThat(world.supervisors().stream().flatMap(s -> s.failoverRecords.stream()))
+        .anyMatch(record -> record.toString().contains("no replica could reach it"));
+    assertThat(world.data(3).isMaster()).isTrue();
+  }
+
+  @Test
   void theNextIsolatedMasterIsReplacedOnlyAfterFailoverTimeout() {
     SimulationRun world = group(2, GUARDED);
     world.data(2).setPriority(1);

@@ -9,13 +9,14 @@ import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.NodeSnapshots;
 import io.sentinelha.core.engine.model.WriteRefusal;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Detects a guarded master that answers the supervisors but refuses all writes, because none of its
  * healthy replicas can replicate from it. It is marked as down if a failover would restore writes.
  *
- * <p>Only replicas that have replicated from this master count. If the replicas cannot reach the
- * new master either, none of them counts for it, so the role does not move back and forth.
+ * <p>That needs replicas that have replicated from this master. If they cannot reach the new master
+ * either, only an operator replaces it, so the role does not move back and forth.
  */
 public record IsolatedMaster(EngineContext ctx, MonitoredMaster master) {
 
@@ -28,10 +29,13 @@ public record IsolatedMaster(EngineContext ctx, MonitoredMaster master) {
       isIsolated =
           isResponsive(master.node())
               && master.replicas().stream().noneMatch(this::isSynchronizing)
-              && !healthyReplicas().isEmpty();
+              && waitingReplicas().findAny().isPresent();
     }
     if (isIsolated != (refusal.isolatedSince() != EngineTime.NEVER)) {
       master.guard().refusal = refusal.withIsolatedSince(isIsolated ? ctx.now : EngineTime.NEVER);
+    }
+    if (master.isIsolated() || master.node().info().goodReplicas() > 0) {
+      master.node().task.wasIsolated = master.isIsolated();
     }
   }
 
@@ -78,14 +82,13 @@ public record IsolatedMaster(EngineContext ctx, MonitoredMaster master) {
             || master.node().info().attached().contains(replica.address));
   }
 
-  private List<DataNode> healthyReplicas() {
-
+  private Stream<DataNode> waitingReplicas() {
     return master.replicas().stream()
-        .filter(r ->
-            !r.isDown()
-                && isResponsive(r)
-                && NodeSnapshots.of(master, r).wasLinkedTo(master.node().address))
-        .filter(r -> r.data().hasIdOf(master.node().data()))
-        .toList();
+        .filter(r -> !r.isDown() && isResponsive(r))
+        .filter(r -> NodeSnapshots.of(master, r).wasLinkedTo(master.node().address));
+  }
+
+  private List<DataNode> healthyReplicas() {
+    return waitingReplicas().filter(r -> r.data().hasIdOf(master.node().data())).toList();
   }
 }

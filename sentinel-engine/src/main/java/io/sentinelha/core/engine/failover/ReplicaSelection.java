@@ -205,6 +205,9 @@ public final class ReplicaSelection {
           IS_IN_ZONE,
           HAS_PRIORITY,
           new Preference<>(
+              (r, c) -> r.wasIsolated(),
+              (r, best, c) -> "no replica could reach it when it last was the master"),
+          new Preference<>(
               (r, c) -> -r.offset(), (r, best, c) -> offsets(r.offset(), best.offset())),
           new Preference<>((r, c) -> r.info().runId().isEmpty(), (r, best, c) -> runIds(r, best)),
           new Preference<>(

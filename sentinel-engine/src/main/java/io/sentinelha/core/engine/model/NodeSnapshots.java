@@ -21,6 +21,7 @@ public final class NodeSnapshots {
         node.link.view(),
         node.isAliasOf(master.node()),
         node.task.refusedPromotion,
+        node.task.wasIsolated,
         ZoneLookup.of(master, node),
         master
             .failover()

@@ -31,6 +31,9 @@ public final class NodeTask {
   /** The node rejected a promotion since its start and the last switch. */
   public boolean refusedPromotion;
 
+  /** No replica could reach it when it last was the master. */
+  public boolean wasIsolated;
+
   /** The target of the last REPLICAOF, while it may be retried without a transaction. */
   public Optional<Endpoint> replicaOfTarget = Optional.empty();
 
