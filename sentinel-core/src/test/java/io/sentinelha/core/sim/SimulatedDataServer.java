@@ -415,7 +415,7 @@ public final class SimulatedDataServer extends SimulatedHost {
       data.forgetPrevious();
     }
     lacksBacklog = (isMaster() || startsWithoutRole) && (isAppendOnly || with == StartupData.EMPTY);
-    stats.started(data);
+    stats.started(data, isAppendOnly && with == StartupData.DATA);
     replication.begin();
     switch (with) {
       case DATA -> {}

@@ -14,6 +14,7 @@ final class SimulatedStats {
   private long unexpectedErrors;
   private long moduleFailures;
   private long errorReplies;
+  private long failuresInFile;
   private long changesAtSave;
   private long backlogStart;
 
@@ -44,6 +45,11 @@ final class SimulatedStats {
     unexpectedErrors += isFromMaster ? 1 : 0;
   }
 
+  /** The module has replicated its failed command, so the append-only file has it too. */
+  void failureLogged() {
+    failuresInFile++;
+  }
+
   /** CONFIG RESETSTAT */
   void reset() {
     unexpectedErrors = 0;
@@ -60,13 +66,19 @@ final class SimulatedStats {
     return data.changes() - changesAtSave;
   }
 
-  void started(Dataset data) {
+  /** Commands from a file count as errors, but not as failed calls. */
+  void started(Dataset data, boolean replaysFile) {
+    long replayed = replaysFile ? failuresInFile : 0;
     reset();
     loaded(data);
+    failuresInFile = replayed;
+    unexpectedErrors = replayed;
+    errorReplies = replayed;
   }
 
   void loaded(Dataset data) {
     changesAtSave = 0;
+    failuresInFile = 0;
     backlogStart = data.offset() + 1;
   }
 

@@ -23,10 +23,14 @@ final class StockErrorFaults {
     if (master.isMaster() && master.isRunning() && !master.stats.moduleVersion.isEmpty()) {
       master.world.journal.note(master, "replicates a command that has failed");
       master.stats.moduleCommandFailed(false);
+      master.stats.failureLogged();
       master.world.servers().stream()
           .filter(s -> s.isRunning() && s.isLinked() && s.data().sharesIdWith(master.data()))
           .filter(replica -> !master.world.network.isCut(master, replica))
-          .forEach(replica -> replica.stats.moduleCommandFailed(true));
+          .forEach(replica -> {
+            replica.stats.moduleCommandFailed(true);
+            replica.stats.failureLogged();
+          });
     }
   }
 

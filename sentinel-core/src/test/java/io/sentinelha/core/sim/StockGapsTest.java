@@ -100,6 +100,31 @@ final class StockGapsTest {
     assertSuccessorIs(preferred);
   }
 
+  private void cutPower() {
+    world.allHosts().forEach(SimulatedHost::kill);
+    world.allHosts().forEach(SimulatedHost::restart);
+  }
+
+  @Test
+  void aHarmlessErrorThatTheFilesRepeatAfterAPowerCutIsNoGap() {
+    StockErrorFaults.failEverywhere(master);
+    world.run(NOTICED_MILLIS);
+
+    cutPower();
+
+    assertThat(master.stats.unexpectedErrors()).isEqualTo(1);
+    group.assertRecovers();
+  }
+
+  @Test
+  void anyOtherErrorInTheFilesNeedsAnOperatorAfterAPowerCut() {
+    cutPower();
+    world.servers().forEach(server -> server.stats.commandSkipped());
+    world.run(NOTICED_MILLIS);
+
+    assertThat(group.obstacle()).contains(Obstacle.WRITES_SKIPPED);
+  }
+
   @Test
   void theMastersErrorIsKnownBeforeAReplicaReportsIt() {
     StockErrorFaults.failEverywhere(master);

@@ -21,6 +21,9 @@ public record SkipMemory(List<String> harmless, List<Errors> servers) {
 
   public static final SkipMemory NONE = new SkipMemory(List.of(), List.of());
 
+  /** The cause of the errors that a process has had while it loaded its append-only file. */
+  public static final String FILE = "file";
+
   private static final String HARMLESS = "harmless=";
   private static final String ERRORS = "errors=";
   private static final Pattern NAME = Pattern.compile("[\\w.@-]{1,80}");
@@ -51,7 +54,12 @@ public record SkipMemory(List<String> harmless, List<Errors> servers) {
   }
 
   public boolean showGap(Errors errors) {
-    return !harmless.containsAll(errors.causes);
+    return !errors.causes.stream().allMatch(this::excuses);
+  }
+
+  /** A file repeats a module's failed command at each start, and no statistics show that. */
+  public boolean excuses(String cause) {
+    return cause.equals(FILE) ? !harmless.isEmpty() : harmless.contains(cause);
   }
 
   List<String> fields() {

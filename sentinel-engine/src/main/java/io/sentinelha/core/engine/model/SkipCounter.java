@@ -38,7 +38,7 @@ public final class SkipCounter {
   /** Of the errors since the data was complete. */
   private List<String> causes = List.of();
 
-  private List<String> harmless = List.of();
+  private SkipMemory known = SkipMemory.NONE;
   private Map<String, Long> failedCalls = Map.of();
   private OptionalLong backlogStart = OptionalLong.empty();
 
@@ -74,6 +74,10 @@ public final class SkipCounter {
     }
     count = stats.unexpectedErrors();
     backlogStart = stats.backlogStart();
+    if (count > explained && reply.linkDownSeconds() < 0) {
+      add(SkipMemory.FILE); // It has had no master.
+      explained = count;
+    }
     if (stats.modules().failedCalls().isPresent()) {
       explain(stats.modules().failedCalls().get());
       repliesRead = stats.modules().errorReplies();
@@ -165,12 +169,13 @@ public final class SkipCounter {
     if (errors == inherited && count >= errors) {
       settled = Math.max(settled, errors);
       explained = Math.max(explained, errors);
-      causes = causes.stream().filter(cause -> !cause.equals(DOUBT)).toList();
+      List<String> ended = errors > 0 ? List.of(DOUBT, SkipMemory.FILE) : List.of(DOUBT);
+      causes = causes.stream().filter(cause -> !ended.contains(cause)).toList();
     }
   }
 
   void excuse(List<String> commands) {
-    harmless = commands;
+    known = new SkipMemory(commands, List.of());
   }
 
   long settled() {
@@ -183,10 +188,10 @@ public final class SkipCounter {
 
   /** Also true while the cause of an error is unknown, or a full sync may have followed it. */
   public boolean mayLackWrites() {
-    return count > explained || !harmless.containsAll(causes);
+    return count > explained || !causes.stream().allMatch(known::excuses);
   }
 
   boolean lacksWrites() {
-    return causes.stream().anyMatch(cause -> !cause.equals(DOUBT) && !harmless.contains(cause));
+    return causes.stream().anyMatch(cause -> !cause.equals(DOUBT) && !known.excuses(cause));
   }
 }
