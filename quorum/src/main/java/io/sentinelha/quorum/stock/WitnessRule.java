@@ -18,7 +18,10 @@ public record WitnessRule(
 
   /** What the supervisors have seen of this process. It outranks what its INFO suggests. */
   public enum Observation {
-    /** It has no replication history, is loading, or has come back with its role and less data. */
+    /**
+     * It has no replication history, is loading, has come back with its role and less data, or may
+     * have copied a replica that lags.
+     */
     LACKS_DATA,
     /** It has reached a position that its master had after its start, or has been promoted. */
     CAUGHT_UP,

@@ -8,6 +8,7 @@ import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.Removal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -71,6 +72,27 @@ final class StockMembersTest {
     world.isolate(first);
 
     assertWaitsAndRecovers();
+  }
+
+  @Test
+  void aReplicaThatHasCopiedALaggingOneIsNoWitness() {
+    group.writeWithout(first, third);
+    second.replicaOf(Optional.of(third.address));
+    world.runUntil("it has lost the write", () -> !group.writes.missingOn(second).isEmpty(), 5_000);
+    world.isolate(first);
+
+    assertWaitsAndRecovers();
+  }
+
+  @Test
+  void aChainedReplicaThatHasCaughtUpIsAWitnessAgain() {
+    world.servers().forEach(server -> server.barrier = Optional.empty());
+    second.replicaOf(Optional.of(third.address));
+    group.writeEverywhere(25_000);
+    first.kill();
+
+    group.awaitEvent("+switch-master");
+    group.assertRecovers();
   }
 
   @Test

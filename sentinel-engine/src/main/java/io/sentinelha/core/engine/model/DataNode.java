@@ -1,9 +1,9 @@
 package io.sentinelha.core.engine.model;
 
-import io.sentinelha.core.engine.KeyStats;
 import io.sentinelha.core.engine.DataOrder;
 import io.sentinelha.core.engine.Effect.Audience;
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.KeyStats;
 import io.sentinelha.core.engine.LeftAlone;
 import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.NodeData;

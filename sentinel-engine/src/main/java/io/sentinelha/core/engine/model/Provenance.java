@@ -40,14 +40,12 @@ record Provenance(Affiliation affiliation, Past past) {
     CHOSEN_AS_MASTER
   }
 
-  static final Provenance NONE =
-      new Provenance(Affiliation.UNKNOWN, Past.NEVER_MASTER);
+  static final Provenance NONE = new Provenance(Affiliation.UNKNOWN, Past.NEVER_MASTER);
 
   Provenance after(Evidence evidence) {
     return switch (evidence) {
       case RESTARTED ->
-          new Provenance(
-              Affiliation.UNKNOWN, past == Past.MASTER ? past : Past.NEVER_MASTER);
+          new Provenance(Affiliation.UNKNOWN, past == Past.MASTER ? past : Past.NEVER_MASTER);
       case RELATED_TO_MASTER -> with(Affiliation.MEMBER);
       case LINKED_ELSEWHERE, HAS_OTHER_DATA -> with(Affiliation.UNRELATED);
       case NO_RELATION_SHOWN -> with(Affiliation.UNKNOWN);

@@ -70,8 +70,7 @@ record ProvenanceRules(DataNode master, Map<Endpoint, DataNode> replicas) {
             || (stats.load() == KeyStats.Load.DATA && stats.isAppendOnly());
     // RoutinesTest.aReplicaThatReturnsAsAMasterAndIsWrittenToIsDemoted
     boolean mayHaveClients =
-        node.wasSeenEmpty()
-            || node.provenance().past() != Provenance.Past.NEVER_MASTER;
+        node.wasSeenEmpty() || node.provenance().past() != Provenance.Past.NEVER_MASTER;
     return !node.info().isReplica() && !mayHaveLoadedCopy && !mayHaveClients;
   }
 

@@ -11,10 +11,11 @@ import java.util.Optional;
  */
 public final class WitnessState {
 
-  private long firstSeenAt = EngineTime.NEVER;
+  private long inDoubtSince = EngineTime.NEVER;
   private boolean hasRestarted;
   private boolean hasCaughtUp;
   private boolean wasMaster;
+  private boolean wasChained;
 
   /**
    * A position of the master after this process started, and so beyond all that earlier ones had.
@@ -22,11 +23,28 @@ public final class WitnessState {
   private Optional<History> target = Optional.empty();
 
   void processSeen(boolean isRestart, long now) {
-    firstSeenAt = now;
     hasRestarted = isRestart;
-    hasCaughtUp = false;
     wasMaster = false;
+    wasChained = false;
+    doubt(now);
+  }
+
+  /**
+   * It replicates from another replica, or may have done so. A full sync from that sets it back.
+   */
+  public void chained(long now) {
+    wasChained = true;
+    doubt(now);
+  }
+
+  private void doubt(long now) {
+    inDoubtSince = now;
+    hasCaughtUp = false;
     target = Optional.empty();
+  }
+
+  public boolean mayBeSetBack() {
+    return wasChained && !hasCaughtUp;
   }
 
   /** Whether this supervisor has seen another process at its address before. */
@@ -54,7 +72,7 @@ public final class WitnessState {
 
   /** Keeps the first position in each history, since a busy replica never has the latest one. */
   public void masterReported(History position, long requestedAt) {
-    if (requestedAt >= firstSeenAt && target.filter(t -> t.id().equals(position.id())).isEmpty()) {
+    if (requestedAt >= inDoubtSince && target.filter(t -> t.id().equals(position.id())).isEmpty()) {
       target = Optional.of(position);
     }
   }
@@ -65,7 +83,7 @@ public final class WitnessState {
         && target.isPresent()
         && info.isReplica()
         && !info.isLoading()
-        && !info.wasNeverSynced()) {
+        && (wasChained ? info.isLinked() : !info.wasNeverSynced())) {
       History wanted = target.get();
       hasCaughtUp =
           info.data()

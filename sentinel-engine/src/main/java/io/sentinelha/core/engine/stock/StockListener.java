@@ -28,7 +28,7 @@ public record StockListener(EngineContext ctx, MonitoredMaster master) implement
     if (isNewProcess) {
       new Histories(master).forgetWitness(before.runId());
     }
-    new Witnesses(master).reported(node);
+    new Witnesses(master).reported(node, before);
     if (Fencing.of(master) != Fencing.REDIS) {
       return;
     }

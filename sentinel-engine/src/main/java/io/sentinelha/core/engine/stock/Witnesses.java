@@ -8,6 +8,7 @@ import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.quorum.stock.WitnessRule;
 import io.sentinelha.quorum.stock.WitnessRule.Link;
 import io.sentinelha.quorum.stock.WitnessRule.Observation;
+import java.util.OptionalLong;
 
 /**
  * Tracks which servers are witnesses. A server that has restarted is none until it has caught up
@@ -16,7 +17,11 @@ import io.sentinelha.quorum.stock.WitnessRule.Observation;
 record Witnesses(MonitoredMaster master) {
 
   /** Applies a node's INFO. This runs at every level, so that a group can be raised to lossless. */
-  void reported(DataNode node) {
+  void reported(DataNode node, LastInfo before) {
+    if (!node.info().replicatesFrom().equals(before.replicatesFrom())
+        && (isChained(node) || hasSyncedBeforeFence(node, before))) {
+      node.witness.chained(node.info().receivedAt());
+    }
     node.witness.roleReported(!node.info().isReplica());
     if (node.info().promotedAt() != EngineTime.NEVER && master.settings().isLossless()) {
       node.witness.leads();
@@ -26,6 +31,25 @@ record Witnesses(MonitoredMaster master) {
     } else {
       node.witness.compare(node.info());
     }
+  }
+
+  private boolean isChained(DataNode node) {
+    return master
+        .topology
+        .upstream(node)
+        .filter(source -> source != master.current() && source.isReplicaOfMaster())
+        .filter(source -> source.data().hasIdOf(node.data()))
+        .isPresent();
+  }
+
+  /** A full sync starts a new backlog. The fence has since hidden which server was its source. */
+  private static boolean hasSyncedBeforeFence(DataNode node, LastInfo before) {
+    OptionalLong start = node.data().stats().backlogStart();
+    return node.isFenced()
+        && before.isLinked()
+        && before.runId().equals(node.info().runId())
+        && start.isPresent()
+        && !start.equals(before.data().stats().backlogStart());
   }
 
   void masterReported() {
@@ -67,7 +91,10 @@ record Witnesses(MonitoredMaster master) {
 
   /** By this supervisor, before or after its own restart, or by a peer. */
   private Observation observation(DataNode node) {
-    if (node.data().history().isEmpty() || node.info().isLoading() || hasLostData(node)) {
+    if (node.data().history().isEmpty()
+        || node.info().isLoading()
+        || node.witness.mayBeSetBack()
+        || hasLostData(node)) {
       return Observation.LACKS_DATA;
     }
     return node.witness.hasCaughtUp() || isSaved(node)
