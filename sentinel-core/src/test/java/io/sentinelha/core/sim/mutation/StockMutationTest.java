@@ -69,6 +69,18 @@ final class StockMutationTest {
             "",
             "aReplicaIsNoWitnessUntilItsPartialSyncHasCaughtUp"),
         mutation(
+            "a replica that has copied another stays a witness",
+            "engine.stock.Witnesses",
+            "isChained(node) ||",
+            "",
+            "StockMembersTest#aReplicaThatHasCopiedALaggingOneIsNoWitness"),
+        mutation(
+            "a fence hides a full sync",
+            "engine.stock.Witnesses",
+            "|| hasSyncedBeforeFence(node, before)",
+            "",
+            "StockMembersTest#aReplicaThatHasCopiedALaggingOneIsNoWitness"),
+        mutation(
             "one witness is a quorum",
             "quorum.stock.Proofs",
             "covered >= set.witnessesNeeded()",
