@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,6 +20,9 @@ import org.slf4j.LoggerFactory;
 record ConfigRequests(Effect.Open open, CommandSender to, Consumer<Event> sink) {
 
   private static final Logger log = LoggerFactory.getLogger(ConfigRequests.class);
+
+  /** Redis 8 and Valkey 9 each list a built-in module, for which they write no line. */
+  private static final Pattern LOADED_MODULE = Pattern.compile("module:name=(?!(vectorset|lua),)");
 
   void read(LinkRequest.ReadConfig request) {
     to.query(
@@ -40,7 +44,13 @@ record ConfigRequests(Effect.Open open, CommandSender to, Consumer<Event> sink) 
   }
 
   /** A server before version 6 has no users, and knows neither the setting nor the command. */
-  void readUserSource() {
+  void checkRewrite() {
+    AtomicBoolean hasModules = new AtomicBoolean();
+    to.query(
+        List.of("INFO", "modules"),
+        answer ->
+            hasModules.set(
+                answer.value().orElse(List.of()).stream().anyMatch(LOADED_MODULE.asPredicate())));
     AtomicBoolean lacksAclFile = new AtomicBoolean();
     to.query(
         List.of("CONFIG", "GET", "aclfile"),
@@ -51,8 +61,10 @@ record ConfigRequests(Effect.Open open, CommandSender to, Consumer<Event> sink) 
           boolean hasOnlyDefault =
               answer.error().isEmpty() && answer.value().orElse(List.of()).size() <= 1;
           sink.accept(
-              new Event.UserSourceRead(
-                  open.link(), open.attempt(), lacksAclFile.get() && !hasOnlyDefault));
+              new Event.RewriteChecked(
+                  open.link(),
+                  open.attempt(),
+                  hasModules.get() || (lacksAclFile.get() && !hasOnlyDefault)));
         });
   }
 

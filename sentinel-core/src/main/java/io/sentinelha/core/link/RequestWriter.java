@@ -121,7 +121,7 @@ final class RequestWriter {
       }
       case LinkRequest.ReadConfig read -> config.read(read);
       case LinkRequest.SetConfig set -> config.set(set);
-      case LinkRequest.ReadUserSource _ -> config.readUserSource();
+      case LinkRequest.CheckRewrite _ -> config.checkRewrite();
       case LinkRequest.SaveConfig save -> config.save(save);
       case LinkRequest.DisconnectReplicas _ ->
           send(

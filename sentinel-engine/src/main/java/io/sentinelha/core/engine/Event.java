@@ -81,7 +81,7 @@ public sealed interface Event
         Event.ConfigChanged,
         Event.ConfigSaved,
         Event.ReplicasDisconnected,
-        Event.UserSourceRead,
+        Event.RewriteChecked,
         Event.FileRewriteAnswered {
 
   /** The state is loaded and the listener is open. */
@@ -216,11 +216,12 @@ public sealed interface Event
   record ConfigChanged(LinkId link, long attempt) implements Event, OfConnection {}
 
   /**
-   * The answer to {@link LinkRequest.ReadUserSource}.
+   * The answer to {@link LinkRequest.CheckRewrite}.
    *
-   * @param mayHaveUserLines the node has no ACL file, and may have users besides the default one
+   * @param mayDuplicateLines the node has loaded a module, or may have further users and no ACL
+   *     file
    */
-  record UserSourceRead(LinkId link, long attempt, boolean mayHaveUserLines)
+  record RewriteChecked(LinkId link, long attempt, boolean mayDuplicateLines)
       implements Event, OfConnection {}
 
   /** The answer to {@link LinkRequest.SaveConfig}. */

@@ -43,7 +43,7 @@ public sealed interface LinkRequest
         LinkRequest.SetConfig,
         LinkRequest.SaveConfig,
         LinkRequest.DisconnectReplicas,
-        LinkRequest.ReadUserSource,
+        LinkRequest.CheckRewrite,
         LinkRequest.RewriteFile,
         LinkRequest.FullInfo {
 
@@ -172,8 +172,11 @@ public sealed interface LinkRequest
   /** CONFIG GET. The node may refuse it, which is not reported as a fault. */
   record ReadConfig(String pattern) implements LinkRequest {}
 
-  /** Find out where the node's users are defined. Answered by {@code UserSourceRead}. */
-  record ReadUserSource() implements LinkRequest {}
+  /**
+   * Find out whether CONFIG REWRITE could keep the node from starting. Answered by {@code
+   * RewriteChecked}.
+   */
+  record CheckRewrite() implements LinkRequest {}
 
   /**
    * CONFIG SET for each setting, in order. Answered by {@code ConfigChanged}.

@@ -89,16 +89,16 @@ public record FullSyncDelay(EngineContext ctx, MonitoredMaster master) {
     List<String> names = poll.changes.stream().map(ServerSetting::name).toList();
     poll.running = found.stream().filter(s -> names.contains(s.name())).toList();
     if (applies(node) && !poll.changes.isEmpty()) {
-      node.send(new LinkRequest.ReadUserSource());
+      node.send(new LinkRequest.CheckRewrite());
     }
   }
 
   /**
-   * Saves the delay, unless the rewrite would copy users into the file. If an included file defines
-   * them too, the server could not start again.
+   * Saves the delay, unless the rewrite would copy users or modules into the file. If an included
+   * file or the command line has them too, the server could not start again.
    */
-  public void userSourceRead(DataNode node, boolean mayHaveUserLines) {
-    if (applies(node) && !mayHaveUserLines) {
+  public void rewriteChecked(DataNode node, boolean mayDuplicateLines) {
+    if (applies(node) && !mayDuplicateLines) {
       node.send(new LinkRequest.SaveConfig(node.syncDelay.changes, node.syncDelay.running));
     }
   }
