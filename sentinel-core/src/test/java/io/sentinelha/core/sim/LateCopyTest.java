@@ -4,6 +4,7 @@ import static io.sentinelha.core.sim.SimulationRun.MASTER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.sim.SimulatedDataServer.StartupData;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -50,6 +51,25 @@ final class LateCopyTest extends StockScenario {
 
     assertThat(master.data().contains(write)).isTrue();
     assertThat(world.supervisor(1).master(MASTER).leftAlone()).containsKey(master.address);
+  }
+
+  @Test
+  void aReplicaThatKeptRunningBeatsOneThatWasAwayWhileTheSupervisorsWereDown() {
+    SimulatedDataServer master = start(2, SETTINGS);
+    world.data(2).isAppendOnly = true;
+    world.supervisors().forEach(SimulatedHost::kill);
+    world.data(2).kill();
+    world.run(6_000);
+    int write = world.writes() - 5;
+    master.kill();
+    world.data(2).restart();
+    world.run(15_000);
+    world.supervisors().forEach(SimulatedHost::restart);
+
+    awaitAnotherMaster(2 * DELAY_MILLIS);
+    world.run(15_000);
+
+    assertThat(List.of(world.data(2), world.data(3))).allMatch(s -> s.data().contains(write));
   }
 
   @Test

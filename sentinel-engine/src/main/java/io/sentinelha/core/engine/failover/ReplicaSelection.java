@@ -121,7 +121,8 @@ public final class ReplicaSelection {
               (r, c) ->
                   !c.byRank()
                       && !r.info().masterLostWrites()
-                      && r.info().linkDownMillis() > c.longestWithoutLink(),
+                      && r.info().linkDownMillis() > c.longestWithoutLink()
+                      && !(r.wasCurrent() && hasRestartedReplica(c)),
               (r, c) ->
                   ": %s s, %s s allowed"
                       .formatted(
@@ -335,6 +336,12 @@ public final class ReplicaSelection {
       BiPredicate<NodeSnapshot, SelectionContext> applies,
       BiFunction<NodeSnapshot, SelectionContext, String> figures) {
     return new Exclusion(text, applies, figures, true);
+  }
+
+  /** Such a replica does not show for how long it has been disconnected, and so would win. */
+  private static boolean hasRestartedReplica(SelectionContext c) {
+    return c.replicas().stream()
+        .anyMatch(r -> r.info().wasNeverSynced() && !r.isDown() && r.info().priority() != 0);
   }
 
   /** In a planned failover, a replica that is only slightly behind gets the rest. */
