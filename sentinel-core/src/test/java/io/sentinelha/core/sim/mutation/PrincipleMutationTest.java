@@ -43,6 +43,12 @@ final class PrincipleMutationTest {
             "if (c.now() > 0) {",
             "FailoverDelayTest.aFormerMasterTakesOverWhenItsSuccessorDiesBeforeItsFullSync"),
         mutation(
+            "rank: an operator cannot override an exclusion",
+            "failover.ReplicaSelection",
+            "c.occasion() == Occasion.FORCED",
+            "c.now() < 0",
+            "FailoverDelayTest.anOperatorPromotesAReplicaThatLostItsMasterLongBeforeTheSupervisorsStarted"),
+        mutation(
             "wait: an error is taken for silence",
             "failover.ReplicatedWrites",
             "&& (!link.view().isRefusing(ctx.now) || link.isAuthRejected())",

@@ -311,12 +311,6 @@ record SourceMutation(
               "if (c.occasion() == Occasion.PLANNED) {",
               "if (c.occasion() != Occasion.FORCED) {"),
           engine(
-              "an operator cannot override an exclusion",
-              LostMasterDrill.FORCED,
-              "failover.ReplicaSelection",
-              "c.occasion() == Occasion.FORCED",
-              "c.now() < 0"),
-          engine(
               "the deadline keeps moving",
               FailoverDelayChecker.DEADLINE,
               "failover.FailoverDelay",

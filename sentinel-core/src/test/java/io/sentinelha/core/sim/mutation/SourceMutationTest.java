@@ -34,7 +34,6 @@ final class SourceMutationTest {
           Map.entry("vote in a past epoch", 82),
           Map.entry("no wait for the master", 31),
           Map.entry("a doubt excludes a replica", 19),
-          Map.entry("an operator cannot override an exclusion", 1179),
           Map.entry("the only copy is erased", 36),
           Map.entry("a promoted replica evicts", 51),
           Map.entry("priority of a lagging replica counts", 9),
