@@ -25,7 +25,21 @@ final class CopyPositions {
         (data.hasIdOf(target.data()) && !target.info().isReplica())
             || target.data().progressIn(data).orElse(-1) >= data.offset()
             // The two may have parted before their history had any write.
-            || (data.continuesIn(target.data()) && data.offset() == 0);
+            || (data.continuesIn(target.data()) && data.offset() == 0)
+            || hasSnapshotOfFork(node, target);
     return isContained ? Position.CONTAINED : Position.NOT_CONTAINED;
+  }
+
+  /**
+   * A snapshot from offset 0 looks like a file without a replication ID, so its node's data has no
+   * history. But an ID that the target has too is not made up.
+   */
+  private static boolean hasSnapshotOfFork(DataNode node, DataNode target) {
+    return node.info().isReplica()
+        && node.info().offset() == 0
+        && node.info()
+            .history()
+            .filter(own -> own.offset() == 0 && target.data().hasId(own.id()))
+            .isPresent();
   }
 }
