@@ -286,6 +286,9 @@ public final class Topology {
     }
     if (node == master) {
       node.restartTracker.masterReported(info, reply.changes(), now);
+      if (node.feed.filter(feed -> feed.isUp()).isPresent()) {
+        node.restartTracker.reset(); // A standby's head has copied the source since its start.
+      }
       provenance.masterReported(before);
       return;
     }
