@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sentinelha.core.engine.Event;
+import io.sentinelha.testkit.Computes;
 import io.sentinelha.testkit.Slow;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A recording truncated by a crash is read up to its end, and corruption is detected. */
+@Computes
 final class DamagedRecordingTest {
 
   private static final int SCHEMA_BYTES = TypeCodecs.schema(Event.class).length();

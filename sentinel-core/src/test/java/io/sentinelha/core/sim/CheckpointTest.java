@@ -6,6 +6,7 @@ import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.machine.SupervisorEngine;
 import io.sentinelha.core.recorder.EngineCopies;
+import io.sentinelha.testkit.Computes;
 import io.sentinelha.testkit.Slow;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks that an engine restored from a checkpoint behaves exactly like the original. */
 @Slow
+@Computes
 final class CheckpointTest {
 
   private static final PrimarySettings SETTINGS =

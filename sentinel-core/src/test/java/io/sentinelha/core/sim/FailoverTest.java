@@ -8,6 +8,7 @@ import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.Guard;
 import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.PrimarySettings;
+import io.sentinelha.testkit.Computes;
 import io.sentinelha.testkit.Slow;
 import io.sentinelha.testkit.Soak;
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Tests complete failovers over many seeds: which replica is promoted, how soon, and which events
  * are published.
  */
+@Computes
 final class FailoverTest {
 
   private static final PrimarySettings SETTINGS =

@@ -11,6 +11,7 @@ import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.WriteSafety;
 import io.sentinelha.core.sim.SimulatedDataServer.StartupData;
 import io.sentinelha.core.status.health.UnorderedCopies;
+import io.sentinelha.testkit.Computes;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** SENTINEL FAILOVER KEEP makes the named node the master, and all others copy it. */
+@Computes
 final class KeepCopyTest {
 
   enum Kind {

@@ -7,6 +7,7 @@ import io.sentinelha.core.engine.EngineReply;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.WriteSafety;
+import io.sentinelha.testkit.Computes;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** No promotion evicts keys that the group keeps. */
+@Computes
 final class PromotionMemoryTest {
 
   private static final int KEYS = 200;

@@ -10,6 +10,7 @@ import io.sentinelha.core.sim.run.RunOutcome;
 import io.sentinelha.quorum.standby.GroupRole.Kind;
 import io.sentinelha.quorum.standby.LinkStatus;
 import io.sentinelha.quorum.standby.SyncVerdict.Refused;
+import io.sentinelha.testkit.Computes;
 import io.sentinelha.testkit.Slow;
 import io.sentinelha.testkit.Soak;
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** Scripted faults of a standby and its source. {@link StandbyChecker} watches every one. */
+@Computes
 final class StandbyScenarioTest {
 
   private final TwoSites sites = new TwoSites(new SimulationRun(1), false).start();

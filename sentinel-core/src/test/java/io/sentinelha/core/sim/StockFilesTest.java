@@ -8,6 +8,7 @@ import io.sentinelha.core.forecast.Forecast;
 import io.sentinelha.core.forecast.WhatIf;
 import io.sentinelha.core.sim.SimulatedDataServer.StartupData;
 import io.sentinelha.quorum.stock.Obstacle;
+import io.sentinelha.testkit.Computes;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Append-only files that are incomplete or have no keys, in a lossless group of Redis servers. */
+@Computes
 final class StockFilesTest {
 
   private final LosslessGroup group = LosslessGroup.ofStockServers();

@@ -6,6 +6,7 @@ import io.sentinelha.core.engine.EngineReply;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.Removal;
 import io.sentinelha.core.sim.SimulatedDataServer.StartupData;
+import io.sentinelha.testkit.Computes;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Supervisors that have missed or lost a part of the past of a lossless group of Redis servers. */
+@Computes
 final class StockMemoryTest {
 
   private final LosslessGroup group = LosslessGroup.ofStockServers();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.model.NodeSnapshot;
 import io.sentinelha.core.sim.SimulatedDataServer.StartupData;
+import io.sentinelha.testkit.Computes;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What unfinished failovers leave behind in a lossless group of Redis servers. */
+@Computes
 final class StockPromotionTest {
 
   private final LosslessGroup group = LosslessGroup.ofStockServers();

@@ -15,6 +15,7 @@ import io.sentinelha.core.sim.run.RunOutcome;
 import io.sentinelha.core.status.HealthReport;
 import io.sentinelha.core.status.report.StatusJson;
 import io.sentinelha.core.whatif.Confirmations;
+import io.sentinelha.testkit.Computes;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Restarts in a lossless group of Redis servers. */
+@Computes
 final class StockRestartTest {
 
   private final LosslessGroup group = LosslessGroup.of(3);

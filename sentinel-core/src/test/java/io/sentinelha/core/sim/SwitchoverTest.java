@@ -11,6 +11,7 @@ import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.HelloMessage;
 import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.PrimarySettings;
+import io.sentinelha.testkit.Computes;
 import io.sentinelha.testkit.Slow;
 import io.sentinelha.testkit.Soak;
 import java.util.ArrayList;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests SENTINEL SWITCHOVER under load: it either keeps every write or changes nothing. */
+@Computes
 final class SwitchoverTest {
 
   private static final PrimarySettings SETTINGS =

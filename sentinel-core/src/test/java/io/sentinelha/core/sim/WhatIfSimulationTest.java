@@ -14,6 +14,7 @@ import io.sentinelha.core.forecast.Forecast;
 import io.sentinelha.core.forecast.Forecast.Outcome;
 import io.sentinelha.core.forecast.WhatIf;
 import io.sentinelha.quorum.Epoch;
+import io.sentinelha.testkit.Computes;
 import io.sentinelha.testkit.Slow;
 import io.sentinelha.testkit.Soak;
 import java.util.LinkedHashMap;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks that what-if forecasts match the failovers that then happen. */
+@Computes
 final class WhatIfSimulationTest {
 
   private static final PrimarySettings SETTINGS =

@@ -3,6 +3,7 @@ package io.sentinelha.core.sim.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.engine.Restraint;
+import io.sentinelha.testkit.Computes;
 import io.sentinelha.testkit.Slow;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the simulation for a fixed set of seeds. {@code bin/sim} runs more. */
+@Computes
 final class SimulationTest {
 
   private static final long SEEDS = 400;
