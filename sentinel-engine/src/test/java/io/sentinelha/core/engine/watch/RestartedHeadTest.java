@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.Endpoint;
-import io.sentinelha.core.engine.machine.EngineFixture;
 import io.sentinelha.core.engine.PrimarySettings;
+import io.sentinelha.core.engine.machine.EngineFixture;
 import io.sentinelha.quorum.Epoch;
 import java.util.List;
 import java.util.Optional;
