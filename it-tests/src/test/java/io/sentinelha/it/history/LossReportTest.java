@@ -35,11 +35,24 @@ final class LossReportTest {
 
   @TempDir private Path directory;
 
-  private static void write(ProcessGroup group, int port) throws IOException {
+  private static void write(RespClient client, String reply) throws IOException {
+    for (int i = 0; i < WRITES; i++) {
+      assertThat(client.call("SET", String.format("k%04d", i), VALUE).toString()).contains(reply);
+    }
+  }
+
+  /**
+   * Cuts off the replicas, writes, and then answers nobody until the caller has stopped the
+   * process. A supervisor that got an INFO in between would rightly know a part of the loss.
+   */
+  private static void writeUnobserved(ProcessGroup group, int port) throws IOException {
     try (RespClient client = group.serverAt(port)) {
-      for (int i = 0; i < WRITES; i++) {
-        assertThat(client.call("SET", String.format("k%04d", i), VALUE).toString()).contains("OK");
-      }
+      client.call("ACL", "SETUSER", "default", "-psync", "-sync");
+      client.call("MULTI");
+      client.call("CLIENT", "KILL", "TYPE", "replica");
+      write(client, "QUEUED");
+      client.call("CLIENT", "PAUSE", Integer.toString(2 * DOWN_AFTER_MILLIS), "ALL");
+      assertThat(client.call("EXEC")).isInstanceOf(RespValue.Array.class);
     }
   }
 
@@ -66,11 +79,7 @@ final class LossReportTest {
   void writesThatNoReplicaGotAreCountedWhenTheOldMasterIsBack() throws Exception {
     try (ProcessGroup group = Product.group(DOWN_AFTER_MILLIS).start(directory)) {
       ServerProcess old = group.primary();
-      try (RespClient client = group.serverAt(old.port)) {
-        client.call("ACL", "SETUSER", "default", "-psync", "-sync");
-        client.call("CLIENT", "KILL", "TYPE", "replica");
-      }
-      write(group, old.port);
+      writeUnobserved(group, old.port);
       old.pause();
       int promoted = group.awaitSwitch(WAIT_MILLIS);
       assertThat(Query.call(promoted, "DBSIZE")).isEqualTo(new RespValue.Int(0));
@@ -118,7 +127,9 @@ final class LossReportTest {
       for (ServerProcess server : group.servers()) {
         Query.ok(server.port, "CONFIG", "SET", "replica-priority", "0");
       }
-      write(group, group.primary().port);
+      try (RespClient client = group.serverAt(group.primary().port)) {
+        write(client, "OK");
+      }
       long written = System.nanoTime();
       for (ServerProcess supervisor : group.supervisors()) {
         Await.until(
