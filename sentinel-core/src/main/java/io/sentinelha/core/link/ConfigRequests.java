@@ -7,9 +7,7 @@ import io.sentinelha.core.engine.ServerSetting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,12 +15,12 @@ import org.slf4j.LoggerFactory;
  * Sends the requests that read and change a node's settings. Many servers deny CONFIG on purpose,
  * so a refusal does not count as a fault of the link.
  */
-record ConfigRequests(Effect.Open open, CommandSender to, Consumer<Event> sink) {
+record ConfigRequests(
+    Effect.Open open, CommandSender to, RewriteCheck check, Consumer<Event> sink) {
 
   private static final Logger log = LoggerFactory.getLogger(ConfigRequests.class);
 
-  /** Redis 8 and Valkey 9 each list a built-in module, for which they write no line. */
-  private static final Pattern LOADED_MODULE = Pattern.compile("module:name=(?!(vectorset|lua),)");
+  private static final List<String> REWRITE = List.of("CONFIG", "REWRITE");
 
   void read(LinkRequest.ReadConfig request) {
     to.query(
@@ -43,57 +41,40 @@ record ConfigRequests(Effect.Open open, CommandSender to, Consumer<Event> sink) 
     return List.copyOf(settings);
   }
 
-  /** A server before version 6 has no users, and knows neither the setting nor the command. */
-  void checkRewrite() {
-    AtomicBoolean hasModules = new AtomicBoolean();
-    to.query(
-        List.of("INFO", "modules"),
-        answer ->
-            hasModules.set(
-                answer.value().orElse(List.of()).stream().anyMatch(LOADED_MODULE.asPredicate())));
-    AtomicBoolean lacksAclFile = new AtomicBoolean();
-    to.query(
-        List.of("CONFIG", "GET", "aclfile"),
-        answer -> lacksAclFile.set(answer.value().equals(Optional.of(List.of("aclfile", "")))));
-    to.query(
-        List.of("ACL", "USERS"),
-        answer -> {
-          boolean hasOnlyDefault =
-              answer.error().isEmpty() && answer.value().orElse(List.of()).size() <= 1;
-          sink.accept(
-              new Event.RewriteChecked(
-                  open.link(),
-                  open.attempt(),
-                  hasModules.get() || (lacksAclFile.get() && !hasOnlyDefault)));
-        });
-  }
-
   /** Servers before version 7 take one setting in each command. */
   void set(LinkRequest.SetConfig request) {
-    List<List<String>> commands = new ArrayList<>();
-    request.settings().forEach(setting -> commands.add(command(setting)));
+    Runnable answer = () -> sink.accept(new Event.ConfigChanged(open.link(), open.attempt()));
+    List<ServerSetting> settings = request.settings();
     if (request.rewrites()) {
-      commands.add(List.of("CONFIG", "REWRITE"));
+      settings.forEach(setting -> send(command(setting)));
+      check.run(() -> to.query(REWRITE, _ -> answer.run()), answer);
+    } else {
+      settings.subList(0, settings.size() - 1).forEach(setting -> send(command(setting)));
+      to.query(command(settings.getLast()), _ -> answer.run());
     }
-    commands.subList(0, commands.size() - 1).forEach(this::send);
-    to.query(
-        commands.getLast(),
-        answer -> sink.accept(new Event.ConfigChanged(open.link(), open.attempt())));
+  }
+
+  void save(LinkRequest.SaveConfig request) {
+    check.run(() -> saveChecked(request), () -> answerSave(false));
   }
 
   /** In a transaction, so that no peer restores the running values before the file is written. */
-  void save(LinkRequest.SaveConfig request) {
+  private void saveChecked(LinkRequest.SaveConfig request) {
     send(List.of("MULTI"));
     request.saved().forEach(setting -> send(command(setting)));
-    send(List.of("CONFIG", "REWRITE"));
+    send(REWRITE);
     request.running().forEach(setting -> send(command(setting)));
     to.transaction(
         answer -> {
           Optional<String> error = answer.error().or(() -> firstRefusal(answer));
           error.ifPresent(this::logUnsaved);
-          sink.accept(new Event.ConfigSaved(open.link(), open.attempt(), error.isEmpty()));
+          answerSave(error.isEmpty());
         },
         "EXEC");
+  }
+
+  private void answerSave(boolean isSaved) {
+    sink.accept(new Event.ConfigSaved(open.link(), open.attempt(), isSaved));
   }
 
   private static Optional<String> firstRefusal(Answer<List<Object>> transaction) {

@@ -73,8 +73,12 @@ final class RequestWriter {
     this.sink = sink;
     this.errorLog = errorLog;
     this.pings = new ReplicationPings(open.address(), to);
-    this.config = new ConfigRequests(open, to, sink);
+    this.config = new ConfigRequests(open, to, new RewriteCheck(to, this::runInTurn), sink);
     this.file = new FileRequests(open, to, sink);
+  }
+
+  private synchronized void runInTurn(Runnable task) {
+    task.run();
   }
 
   synchronized void write(Effect.Send effect) {
@@ -121,7 +125,6 @@ final class RequestWriter {
       }
       case LinkRequest.ReadConfig read -> config.read(read);
       case LinkRequest.SetConfig set -> config.set(set);
-      case LinkRequest.CheckRewrite _ -> config.checkRewrite();
       case LinkRequest.SaveConfig save -> config.save(save);
       case LinkRequest.DisconnectReplicas _ ->
           send(

@@ -115,13 +115,16 @@ final class SimulatedConfig {
   void set(LinkRequest.SetConfig request) {
     requests++;
     request.settings().forEach(this::set);
-    if (request.rewrites()) {
+    if (request.rewrites() && !hasUserLines) {
       rewrite();
     }
   }
 
   boolean save(LinkRequest.SaveConfig request) {
     requests++;
+    if (hasUserLines) {
+      return false;
+    }
     request.saved().forEach(this::set);
     boolean isSaved = rewrite();
     request.running().forEach(this::set);

@@ -592,8 +592,6 @@ public final class SimulatedDataServer extends SimulatedHost {
         config.set(set);
         from.toClient(new Event.ConfigChanged(from.link(), attempt));
       }
-      case LinkRequest.CheckRewrite _ ->
-          from.toClient(new Event.RewriteChecked(from.link(), attempt, config.hasUserLines));
       case LinkRequest.SaveConfig save ->
           from.toClient(new Event.ConfigSaved(from.link(), attempt, config.save(save)));
       case LinkRequest.DisconnectReplicas _ -> {

@@ -81,7 +81,6 @@ public sealed interface Event
         Event.ConfigChanged,
         Event.ConfigSaved,
         Event.ReplicasDisconnected,
-        Event.RewriteChecked,
         Event.FileRewriteAnswered {
 
   /** The state is loaded and the listener is open. */
@@ -214,15 +213,6 @@ public sealed interface Event
 
   /** The answer to {@link LinkRequest.SetConfig}. A later reading shows whether it took effect. */
   record ConfigChanged(LinkId link, long attempt) implements Event, OfConnection {}
-
-  /**
-   * The answer to {@link LinkRequest.CheckRewrite}.
-   *
-   * @param mayDuplicateLines the node has loaded a module, or may have further users and no ACL
-   *     file
-   */
-  record RewriteChecked(LinkId link, long attempt, boolean mayDuplicateLines)
-      implements Event, OfConnection {}
 
   /** The answer to {@link LinkRequest.SaveConfig}. */
   record ConfigSaved(LinkId link, long attempt, boolean isSaved) implements Event, OfConnection {}

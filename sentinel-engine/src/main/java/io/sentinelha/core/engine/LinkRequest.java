@@ -43,7 +43,6 @@ public sealed interface LinkRequest
         LinkRequest.SetConfig,
         LinkRequest.SaveConfig,
         LinkRequest.DisconnectReplicas,
-        LinkRequest.CheckRewrite,
         LinkRequest.RewriteFile,
         LinkRequest.FullInfo {
 
@@ -173,21 +172,16 @@ public sealed interface LinkRequest
   record ReadConfig(String pattern) implements LinkRequest {}
 
   /**
-   * Find out whether CONFIG REWRITE could keep the node from starting. Answered by {@code
-   * RewriteChecked}.
-   */
-  record CheckRewrite() implements LinkRequest {}
-
-  /**
    * CONFIG SET for each setting, in order. Answered by {@code ConfigChanged}.
    *
-   * @param rewrites whether CONFIG REWRITE follows
+   * @param rewrites whether CONFIG REWRITE follows, unless it could keep the node from starting
    */
   record SetConfig(List<ServerSetting> settings, boolean rewrites) implements LinkRequest {}
 
   /**
    * Write settings to the node's configuration file only: one transaction sets them, rewrites the
-   * file, and sets the running values again. Answered by {@code ConfigSaved}.
+   * file, and sets the running values again. Nothing is sent if the rewrite could keep the node
+   * from starting. Answered by {@code ConfigSaved}.
    */
   record SaveConfig(List<ServerSetting> saved, List<ServerSetting> running)
       implements LinkRequest {}

@@ -99,8 +99,6 @@ record NodeEvents(
       case Event.ConfigRead e ->
           PartitionMark.of(e.settings())
               .ifPresent(found -> new PartitionGuard(ctx, master).read(node, found));
-      case Event.RewriteChecked e ->
-          new FullSyncDelay(ctx, master).rewriteChecked(node, e.mayDuplicateLines());
       case Event.ConfigSaved e when e.isSaved() -> new FullSyncDelay(ctx, master).saved(node);
       case Event.RoleChangeAnswered e -> {
         node.roleChangeAnswered(e.error().isPresent());

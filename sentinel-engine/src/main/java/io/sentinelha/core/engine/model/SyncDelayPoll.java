@@ -8,10 +8,8 @@ public final class SyncDelayPoll {
   /** Whether it has looked at the node as the master. */
   public boolean isChecked;
 
-  /** The changes that the node's file needs, and the running values that they replace. */
+  /** The changes that the node's file needs. */
   public List<ServerSetting> changes = List.of();
-
-  public List<ServerSetting> running = List.of();
 
   /** The node may have restarted, or have written its running settings to its file. */
   public void reset() {

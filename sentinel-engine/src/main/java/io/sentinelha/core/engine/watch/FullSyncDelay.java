@@ -87,19 +87,9 @@ public record FullSyncDelay(EngineContext ctx, MonitoredMaster master) {
     SyncDelayPoll poll = node.syncDelay;
     poll.changes = SyncDelaySettings.neededChanges(found, master.replicas().size());
     List<String> names = poll.changes.stream().map(ServerSetting::name).toList();
-    poll.running = found.stream().filter(s -> names.contains(s.name())).toList();
+    List<ServerSetting> running = found.stream().filter(s -> names.contains(s.name())).toList();
     if (applies(node) && !poll.changes.isEmpty()) {
-      node.send(new LinkRequest.CheckRewrite());
-    }
-  }
-
-  /**
-   * Saves the delay, unless the rewrite would copy users or modules into the file. If an included
-   * file or the command line has them too, the server could not start again.
-   */
-  public void rewriteChecked(DataNode node, boolean mayDuplicateLines) {
-    if (applies(node) && !mayDuplicateLines) {
-      node.send(new LinkRequest.SaveConfig(node.syncDelay.changes, node.syncDelay.running));
+      node.send(new LinkRequest.SaveConfig(poll.changes, running));
     }
   }
 
