@@ -96,7 +96,7 @@ final class SupervisorMetricsTest {
             "sentinelha_failover_possible{master_name=\"orders\"} 1.0",
             "sentinelha_failover_possible{master_name=\"carts\"} 0.0",
             "sentinelha_master_findings{code=\"outage\",master_name=\"carts\",severity=\"critical\"} 1.0",
-            "sentinelha_supervisor_findings{code=\"refused\",severity=\"warning\"} 2.0")
+            "sentinelha_supervisor_findings{code=\"login-refused\",severity=\"warning\"} 2.0")
         .noneMatch(line -> line.contains("advice"));
   }
 

@@ -17,7 +17,9 @@ import io.sentinelha.core.engine.SupervisorView.PeerView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.core.engine.WriteSafety;
 import io.sentinelha.core.status.Finding;
+import io.sentinelha.core.status.FindingCode;
 import io.sentinelha.core.status.HealthReport;
+import io.sentinelha.core.status.health.HealthChecks;
 import io.sentinelha.quorum.Epoch;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -159,7 +161,10 @@ final class ViewFixtures {
         Optional.empty(),
         Epoch.ZERO,
         false,
-        false);
+        false,
+        false,
+        Optional.empty(),
+        Epoch.ZERO);
   }
 
   private static LinkView link(boolean connected) {
@@ -200,8 +205,8 @@ final class ViewFixtures {
         of(
             master("orders", false),
             master("carts", true, OptionalLong.empty(), WriteSafety.LINEARIZABLE));
-    Finding refused = Finding.warning("refused", "", "");
-    List<Finding> own = List.of(refused, refused, Finding.advice("disk", "", ""));
-    return new HealthReport(view, 10_000, "", own, HealthReport.of(view, 10_000).masters());
+    Finding refused = FindingCode.LOGIN_REFUSED.warning("", "");
+    List<Finding> own = List.of(refused, refused, FindingCode.DISK.advice("", ""));
+    return new HealthReport(view, 10_000, "", own, HealthChecks.report(view, 10_000).masters());
   }
 }

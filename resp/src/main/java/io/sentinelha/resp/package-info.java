@@ -1,8 +1,7 @@
 /**
  * The Redis serialization protocol, RESP2 and RESP3. The daemons use {@link RequestReader}, {@link
- * Args} and {@link ReplyBuffer}; clients and other projects use {@link RespReader}, {@link
- * RespWriter} and {@link RespValue}. No class here performs I/O, and only immutable ones are
- * thread-safe.
+ * Args} and {@link ReplyBuffer}; clients use {@link RespReader} and {@link RespValue}. No class
+ * here performs I/O, and only immutable ones are thread-safe.
  *
  * <p>The subpackages build a server on top: {@code server} dispatches commands, {@code net} handles
  * sockets, {@code acl} handles users, and {@code command} implements the commands that both daemons

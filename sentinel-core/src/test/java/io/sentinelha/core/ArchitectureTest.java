@@ -18,8 +18,6 @@ import io.sentinelha.core.engine.failover.Fencing;
 import io.sentinelha.core.engine.machine.Protocols;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MonitoredMaster;
-import io.sentinelha.core.status.HealthReport;
-import io.sentinelha.core.status.health.HealthChecks;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -231,7 +229,6 @@ final class ArchitectureTest {
         .check(OURS);
   }
 
-  /** The released {@code HealthReport.of} must stay where it is, and runs the checks. */
   @Test
   void theVocabularyOfFindingsKnowsNoCheck() {
     layeredArchitecture()
@@ -250,7 +247,6 @@ final class ArchitectureTest {
         .mayNotBeAccessedByAnyLayer()
         .whereLayer("health")
         .mayOnlyBeAccessedByLayers("report")
-        .ignoreDependency(HealthReport.class, HealthChecks.class)
         .check(OURS);
   }
 
@@ -335,13 +331,11 @@ final class ArchitectureTest {
         .check(OURS);
   }
 
-  /** The last two have released methods that take marks. */
   @Test
   void onlyCodecsKnowMarks() {
     noClasses()
         .that()
-        .haveNameNotMatching(
-            ".*\\.(StateFileJson|GroupSummary|StockMarks|SavedRole|StandbyDetails)(\\$.*)?")
+        .haveNameNotMatching(".*\\.(StateFileJson|GroupSummary|StockMarks|SavedRole)(\\$.*)?")
         .should()
         .dependOnClassesThat()
         .haveSimpleName("Marks")

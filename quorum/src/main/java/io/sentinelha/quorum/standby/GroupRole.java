@@ -81,15 +81,10 @@ public record GroupRole(long since, Kind kind) implements Comparable<GroupRole> 
     public static Optional<Kind> named(String name) {
       return Arrays.stream(values()).filter(k -> k.wireName().equalsIgnoreCase(name)).findFirst();
     }
-
-    /** The released name of {@link #followsSource}. */
-    public boolean isStandby() {
-      return followsSource();
-    }
   }
 
   public boolean isStandby() {
-    return kind.isStandby();
+    return kind.followsSource();
   }
 
   public GroupRole max(GroupRole other) {

@@ -53,13 +53,6 @@ public record Marks(Map<String, Long> values) {
         .map(name -> name.substring(prefix.length()));
   }
 
-  /** Without the marks whose names begin like this. */
-  public Marks without(String prefix) {
-    Map<String, Long> rest = new LinkedHashMap<>(values);
-    rest.keySet().removeIf(name -> name.startsWith(prefix));
-    return new Marks(rest);
-  }
-
   /** As entries of a list that also has replication IDs. */
   public List<Position> entries() {
     return values.entrySet().stream().map(e -> new Position(e.getKey(), e.getValue())).toList();

@@ -67,14 +67,6 @@ public record ReceivedLog(
     return advanced(earlier, shared, head, requestedAt);
   }
 
-  /**
-   * @deprecated pass a {@link ReplicationPosition}
-   */
-  @Deprecated
-  public ReceivedLog with(ReplicationState head, boolean isLinked, long requestedAt) {
-    return with(head.position(), isLinked, requestedAt);
-  }
-
   private ReceivedLog advanced(
       List<Position> earlier, List<Sample> samples, ReplicationPosition head, long at) {
     List<Position> all = new ArrayList<>(earlier);

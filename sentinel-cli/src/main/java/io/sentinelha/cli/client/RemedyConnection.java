@@ -61,15 +61,13 @@ public final class RemedyConnection {
    * Reads the remedy of a finding, and gives its commands this connection. If they cannot be run on
    * this machine, it names the one that is meant.
    *
-   * @param reported the options with which the supervisor believes that it is reached
-   * @param address where it was reached
+   * @param address where the supervisor was reached
    */
-  public Remedy remedy(JsonNode finding, String reported, String address) {
+  public Remedy remedy(JsonNode finding, String address) {
     Remedy remedy =
         FindingJson.remedy(finding)
             .map(steps -> steps.connectedBy(to(address)))
-            .orElseGet(
-                () -> new OlderRemedies(reported, to(address), target.tls().files()).of(finding));
+            .orElseGet(() -> Remedy.of(finding.path("remedy").asString("")));
     if (remedy.commands().stream().noneMatch(command -> needsMachineOf(address, command))) {
       return remedy;
     }
@@ -84,9 +82,9 @@ public final class RemedyConnection {
 
   /** Whether a command of that supervisor would reach a wrong node from here. */
   private static boolean needsMachineOf(String supervisor, ShellCommand command) {
-    if (command.node().isPresent()) {
-      return HostAddresses.isRemoteLoopback(command.node().get(), supervisor);
-    }
-    return OlderRemedies.reachesLoopback(command) && HostAddresses.isRemote(supervisor);
+    return command
+        .node()
+        .filter(node -> HostAddresses.isRemoteLoopback(node, supervisor))
+        .isPresent();
   }
 }

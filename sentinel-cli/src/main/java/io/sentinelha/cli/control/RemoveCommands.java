@@ -119,7 +119,7 @@ public final class RemoveCommands {
         }
         try (SupervisorConnection session = supervisor.open(TIMEOUT)) {
           SupervisorReply reply = session.send(List.of("SENTINEL", "REMOVE", name));
-          // Not at once, because older supervisors and Redis Sentinel reject the argument.
+          // Not at once, because Redis Sentinel rejects the argument.
           if (isForced && reply.isError("STANDBY")) {
             return session.request(List.of("REMOVE", name, "FORCE")).text();
           }

@@ -110,8 +110,7 @@ public final class SwitchoverCommand extends ClientCommand {
     SupervisorStatus status = target.status(SupervisorClient.FORECAST_TIMEOUT, Optional.of(name));
     RemedyConnection connection = RemedyConnection.of(spec);
     String reach = connection.to(target.address());
-    Function<JsonNode, Remedy> remedies =
-        finding -> connection.remedy(finding, status.connection(), target.address());
+    Function<JsonNode, Remedy> remedies = finding -> connection.remedy(finding, target.address());
     SwitchoverFacts facts =
         SwitchoverSurvey.take(target, status.onlyGroup(), remedies).facts(remedies);
 

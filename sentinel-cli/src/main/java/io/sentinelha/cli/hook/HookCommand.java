@@ -38,8 +38,7 @@ public final class HookCommand {
 
   private static final Duration POLL = Duration.ofMillis(250);
 
-  private static final SupervisorPoll.Question NO_OPTIONS =
-      new SupervisorPoll.Question(List.of(), List.of());
+  private static final List<String> NO_OPTIONS = List.of();
 
   abstract static class Hook extends ClientCommand {
 
@@ -63,7 +62,7 @@ public final class HookCommand {
     /** Repeats the question until the step ends the command, by returning a value or throwing. */
     final <T> T await(
         String subcommand,
-        SupervisorPoll.Question options,
+        List<String> options,
         Function<SupervisorPoll.Result, Optional<T>> step,
         String consequence)
         throws InterruptedException {
@@ -79,9 +78,8 @@ public final class HookCommand {
         List<String> request =
             new ArrayList<>(
                 List.of(subcommand, master.get(), node, "WAITED", "" + poll.elapsed().toSeconds()));
-        request.addAll(options.arguments());
-        SupervisorPoll.Result result =
-            supervisors.ask(new SupervisorPoll.Question(request, options.additions()));
+        request.addAll(options);
+        SupervisorPoll.Result result = supervisors.ask(request);
         Optional<T> end = step.apply(result);
         if (end.isPresent()) {
           return end.get();
@@ -174,23 +172,23 @@ public final class HookCommand {
       }
     }
 
-    private static SupervisorPoll.Question options(NodeFiles files, String savedMaster) {
+    private static List<String> options(NodeFiles files, String savedMaster) {
       String id = files.replicationId();
       String offset = Long.toString(files.offset());
-      List<String> additions =
+      List<String> options =
           new ArrayList<>(
               switch (files.kind()) {
-                case NONE, WITHOUT_POSITION -> List.of();
+                case NONE -> List.of("EMPTY");
+                case WITHOUT_POSITION -> List.of();
                 case SNAPSHOT -> List.of("SNAPSHOT", id, offset);
                 case FINAL_SNAPSHOT -> List.of("FINAL-SNAPSHOT", id, offset);
               });
       String[] address = savedMaster.split(" ", -1);
       if (address.length == 2 && address[1].matches("\\d+")) {
         String host = address[0].contains(":") ? "[" + address[0] + "]" : address[0];
-        additions.addAll(List.of("REPLICAOF", host + ":" + address[1]));
+        options.addAll(List.of("REPLICAOF", host + ":" + address[1]));
       }
-      boolean isEmpty = files.kind() == NodeFiles.Kind.NONE;
-      return new SupervisorPoll.Question(isEmpty ? List.of("EMPTY") : List.of(), additions);
+      return options;
     }
 
     /** Acts on one round of answers, and returns the arguments of replicaof once it has them. */

@@ -25,11 +25,6 @@ import java.util.stream.Stream;
 final class SupervisorPoll {
 
   /**
-   * @param additions options that supervisors of release 1.2.0 reject, and then do not get
-   */
-  record Question(List<String> arguments, List<String> additions) {}
-
-  /**
    * @param witness a supervisor of the majority, if there is one
    */
   record Result(Tally tally, Optional<SupervisorClient> witness) {}
@@ -58,7 +53,7 @@ final class SupervisorPoll {
     named = supervisors.size();
   }
 
-  Result ask(Question question) throws InterruptedException {
+  Result ask(List<String> question) throws InterruptedException {
     BlockingQueue<Contact> contacts = new LinkedBlockingQueue<>();
     supervisors.values().forEach(supervisor -> contact(supervisor, contacts));
     Tally tally = new Tally(named);
@@ -105,7 +100,7 @@ final class SupervisorPoll {
     }
   }
 
-  private void ask(Reached reached, Question question, Tally tally) {
+  private void ask(Reached reached, List<String> question, Tally tally) {
     CompletableFuture<Outcome> outcome =
         CompletableFuture.supplyAsync(
             () -> answer(reached, question), SupervisorPoll::inBackground);
@@ -126,14 +121,11 @@ final class SupervisorPoll {
     }
   }
 
-  private static Outcome answer(Reached reached, Question question) {
+  private static Outcome answer(Reached reached, List<String> question) {
     try (SupervisorConnection connection =
         reached.supervisor.open(SupervisorClient.FORECAST_TIMEOUT)) {
-      SupervisorReply first = send(connection, question.arguments, question.additions);
       SupervisorReply reply =
-          first.isError("ERR syntax error")
-              ? send(connection, question.arguments, List.of())
-              : first;
+          connection.send(Stream.concat(Stream.of("SENTINEL"), question.stream()).toList());
       if (reply.isUnknownSubcommand()) {
         return tally -> tally.addRedisSentinel(reached.id, reached.supervisor.address());
       }
@@ -151,11 +143,5 @@ final class SupervisorPoll {
           ? tally -> tally.addUndecided(reached.id, e.text())
           : tally -> tally.addFailure(e.text());
     }
-  }
-
-  private static SupervisorReply send(
-      SupervisorConnection connection, List<String> arguments, List<String> additions) {
-    return connection.send(
-        Stream.of(List.of("SENTINEL"), arguments, additions).flatMap(List::stream).toList());
   }
 }

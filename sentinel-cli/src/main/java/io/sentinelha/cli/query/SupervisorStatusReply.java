@@ -76,6 +76,6 @@ record SupervisorStatusReply(String address, SupervisorStatus status, long clock
 
   /** The remedy of one of this supervisor's findings, with its commands completed. */
   Remedy remedy(RemedyConnection connection, JsonNode finding) {
-    return connection.remedy(finding, status.connection(), address);
+    return connection.remedy(finding, address);
   }
 }

@@ -140,8 +140,7 @@ public final class WhatIfCommand extends ClientCommand {
         Map<String, Object> forecast = fields(session.request(request).items());
         print(text, forecast);
         List<Precheck.Item> precheck =
-            new Prechecks(
-                    session, item -> RemedyConnection.of(spec).remedy(item, "", target.address()))
+            new Prechecks(session, item -> RemedyConnection.of(spec).remedy(item, target.address()))
                 .fetch(master);
         if (!precheck.isEmpty()) {
           text.println("  checks of the data nodes:");

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.cli.client.Terminal;
 import io.sentinelha.core.status.FindingCode;
-import io.sentinelha.core.status.TextRemedies;
+import io.sentinelha.core.status.Remedy;
+import io.sentinelha.core.status.ShellCommand;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Output for a terminal of 80 columns. */
@@ -24,10 +24,18 @@ final class NarrowTerminalTest {
   void findingsBreakBetweenWordsAndTheirCommandsCanStillBePasted() {
     String problem =
         "the master refuses writes: " + "too few replicas keep up, ".repeat(6) + "and so on";
-    String first =
-        "redis-cli -h a-rather-long-name.example.org -p 6379 --tls REPLICAOF another-long-name.example.org 6379";
-    String second =
-        "sentinel remove-replica 'a name with   spaces in it, which must stay together' 10.0.0.3:6379 -p 26379";
+    ShellCommand erase =
+        ShellCommand.of(
+            "redis-cli -h a-rather-long-name.example.org -p 6379 --tls REPLICAOF another-long-name.example.org 6379"
+                .split(" ", -1));
+    ShellCommand keep =
+        ShellCommand.of(
+            "sentinel",
+            "remove-replica",
+            "a name with   spaces in it, which must stay together",
+            "10.0.0.3:6379",
+            "-p",
+            "26379");
 
     new StatusFormatter(out, false, TERMINAL)
         .problems(
@@ -36,16 +44,16 @@ final class NarrowTerminalTest {
                     "m",
                     FindingCode.LEFT_ALONE.critical(
                         problem,
-                        TextRemedies.read(
-                            "to erase it: " + first + ". To keep it: " + second,
-                            Optional.of(second),
-                            true)))),
+                        Remedy.of("to erase it: ")
+                            .then(erase)
+                            .then(". To keep it")
+                            .withLastResort(keep)))),
             "");
 
     assertThat(text.toString().lines()).allMatch(line -> line.length() <= 80);
     assertThat(text.toString().replaceAll("\\s+", " ")).contains(problem);
     assertThat(text.toString().replaceAll(" \\\\\n +", " ").lines().map(String::strip))
-        .contains(first, second);
+        .contains(erase.toString(), keep.toString());
   }
 
   @Test

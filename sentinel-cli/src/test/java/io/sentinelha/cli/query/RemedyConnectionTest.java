@@ -71,60 +71,10 @@ final class RemedyConnectionTest {
          "remedy": "run: sentinel new -h in -p 1", "command": "sentinel new -h in -p 1",
          "steps": [{"text": "run: ", "commands": [{"arguments": ["sentinel", {"new": 1}]}]}]}
         """;
-    String command = "sentinel new -h 127.0.0.1 -p 3 --user ops";
 
     assertThat(read("127.0.0.1:3", finding))
         .isEqualTo(
             new DiagnosticFinding.Json(
-                "warning", "new-code", "m", "it", 7L, "run: " + command, command, 2));
-  }
-
-  @Test
-  void inTheTextOfAnOlderSupervisorSupervisorsGetTheUserAndNodesOnlyTheCertificates() {
-    CommandLine line = new CommandLine(new StatusCommand());
-    line.parseArgs("--user", "ops", "-a", "secret", "--tls", "--cacert", "my $ca.pem");
-    JsonNode status = JsonNodeFactory.instance.objectNode().put("connection", "-h in -p 1 --tls");
-    String command = "sentinel resume m -h in -p 1 --tls; redis-cli -h in -p 2 --tls SCRIPT KILL";
-    JsonNode reported =
-        JsonNodeFactory.instance.objectNode().put("command", command).put("remedy", command);
-
-    DiagnosticFinding.Json finding =
-        new SupervisorStatusReply("out:3", status, 0)
-            .finding(RemedyConnection.of(line.getCommandSpec()), "m", reported)
-            .json();
-
-    assertThat(finding.command())
-        .isEqualTo(finding.remedy())
-        .isEqualTo(
-            "sentinel resume m -h out -p 3 --user ops --tls --cacert 'my $ca.pem';"
-                + " redis-cli -h in -p 2 --tls --cacert 'my $ca.pem' SCRIPT KILL");
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "203.0.113.7:26379, redis-cli -h 127.0.0.1 -p 6379 REPLICAOF NO ONE, false",
-    "203.0.113.7:26379, redis-cli -h ::1 -p 6379 REPLICAOF NO ONE, false",
-    "203.0.113.7:26379, sentinel call m --node localhost:6379 -- SCRIPT KILL, false",
-    "203.0.113.7:26379, sentinel call m --node '[::1]:6379' -- SCRIPT KILL, false",
-    "203.0.113.7:26379, redis-cli -h localhost.example -p 6379 SCRIPT KILL, true",
-    "203.0.113.7:26379, sentinel remove-replica m 127.0.0.1:6379, true",
-    "127.0.0.1:26379, redis-cli -h 127.0.0.1 -p 6379 REPLICAOF NO ONE, true"
-  })
-  void anOlderSupervisorsCommandForItsLoopbackNamesItsMachine(
-      String supervisor, String command, boolean runsHere) {
-    CommandLine line = new CommandLine(new StatusCommand());
-    line.parseArgs();
-    JsonNode reported =
-        JsonNodeFactory.instance.objectNode().put("command", command).put("remedy", command);
-
-    DiagnosticFinding.Json finding =
-        new SupervisorStatusReply(supervisor, JsonNodeFactory.instance.objectNode(), 0)
-            .finding(RemedyConnection.of(line.getCommandSpec()), "m", reported)
-            .json();
-
-    assertThat(finding.command()).isEqualTo(runsHere ? command : null);
-    assertThat(finding.remedy())
-        .startsWith(runsHere ? command : "on the machine of supervisor " + supervisor)
-        .endsWith(command);
+                "warning", "new-code", "m", "it", 7L, "run: sentinel new -h in -p 1", null, 2));
   }
 }

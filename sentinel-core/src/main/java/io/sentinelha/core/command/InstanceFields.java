@@ -3,7 +3,6 @@ package io.sentinelha.core.command;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.LinkView;
 import io.sentinelha.core.engine.PrimarySettings;
-import io.sentinelha.core.engine.RestraintFactory;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PeerView;
@@ -51,7 +50,7 @@ final class InstanceFields {
         .restraint()
         .filter(restraint -> restraint.until() > now)
         .ifPresent(restraint -> {
-          fields.add("failover-paused-for", RestraintFactory.millisLeft(restraint, now));
+          fields.add("failover-paused-for", restraint.millisLeft(now));
           fields.add("failover-paused-reason", restraint.reason());
         });
     more.forEach(fields::add);

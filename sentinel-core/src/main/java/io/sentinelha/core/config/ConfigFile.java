@@ -5,7 +5,6 @@ import io.sentinelha.core.config.StateLines.Slot;
 import io.sentinelha.core.config.directives.Directive;
 import io.sentinelha.core.config.directives.Directives;
 import io.sentinelha.core.engine.DurableState;
-import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.hello.HelloAuth;
 import io.sentinelha.resp.file.AtomicFile;
 import io.sentinelha.resp.file.AtomicFile.Step;
@@ -332,28 +331,6 @@ public final class ConfigFile {
   public boolean isStateFileOutdated() {
     return isStateFileOutdated;
   }
-
-  /**
-   * By master: the saved node that its {@code monitor} line was changed to before this start.
-   *
-   * @deprecated {@link DurableState.Primary#lineChange} has it, and is kept current
-   */
-  @Deprecated
-  public Map<String, Endpoint> undecidedLines() {
-    Map<String, Endpoint> named = new LinkedHashMap<>();
-    for (DurableState.Primary master : config().state().primaries()) {
-      master.lineChange().ifPresent(line -> named.put(master.name(), line.named()));
-    }
-    return named;
-  }
-
-  /**
-   * Does nothing.
-   *
-   * @deprecated the decision is saved with the master's state
-   */
-  @Deprecated
-  public void lineDecided(String master) {}
 
   /** The directory of a bind-mounted file belongs to the container, and is lost with it. */
   boolean canUseVoteFile() throws IOException {

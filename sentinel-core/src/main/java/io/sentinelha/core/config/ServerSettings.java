@@ -133,16 +133,6 @@ public record ServerSettings(
       bind = List.copyOf(bind);
     }
 
-    public Listen(
-        int port,
-        List<String> bind,
-        Optional<String> sourceAddress,
-        int backlog,
-        Optional<String> unixSocket,
-        int unixSocketMode) {
-      this(port, bind, sourceAddress, backlog, unixSocket, unixSocketMode, "");
-    }
-
     public boolean isTcp() {
       return port != 0 && !bind.isEmpty();
     }
@@ -207,21 +197,7 @@ public record ServerSettings(
       String syslogIdent,
       String syslogFacility,
       LogFormat format,
-      LogTimestampFormat timestampFormat) {
-
-    /** In the format of Redis. */
-    public Logging(
-        LogLevel level, String file, boolean syslog, String syslogIdent, String syslogFacility) {
-      this(
-          level,
-          file,
-          syslog,
-          syslogIdent,
-          syslogFacility,
-          LogFormat.LEGACY,
-          LogTimestampFormat.LEGACY);
-    }
-  }
+      LogTimestampFormat timestampFormat) {}
 
   /** The values of Valkey's {@code log-format}. */
   public enum LogFormat {
@@ -296,16 +272,5 @@ public record ServerSettings(
    * @param viewTokenFile contains a token that allows only reads
    */
   public record Metrics(
-      int port, String bind, Optional<Path> tokenFile, boolean tls, Optional<Path> viewTokenFile) {
-
-    /** Without a view token. */
-    public Metrics(int port, String bind, Optional<Path> tokenFile, boolean tls) {
-      this(port, bind, tokenFile, tls, Optional.empty());
-    }
-
-    /** Plain HTTP without administrative requests. */
-    public Metrics(int port, String bind) {
-      this(port, bind, Optional.empty(), false);
-    }
-  }
+      int port, String bind, Optional<Path> tokenFile, boolean tls, Optional<Path> viewTokenFile) {}
 }

@@ -2,7 +2,6 @@ package io.sentinelha.core.forecast;
 
 import io.sentinelha.core.engine.Account.Verdict.Judgement;
 import io.sentinelha.core.engine.Restraint;
-import io.sentinelha.core.engine.RestraintFactory;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import java.util.LinkedHashMap;
 import java.util.Locale;
@@ -32,12 +31,9 @@ public final class ForecastFields {
     put(all, "connection-refused-down-after-milliseconds", refused);
     put(all, "tilt-milliseconds", f.tiltMillis());
     long awaited = f.awaitedMillis();
-    put(all, "master-awaited-milliseconds", awaited == RestraintFactory.NO_DEADLINE ? -1 : awaited);
+    put(all, "master-awaited-milliseconds", awaited == Restraint.NO_DEADLINE ? -1 : awaited);
     put(all, "obstacle", f.obstacle().map(Restraint::reason).orElse(""));
-    put(
-        all,
-        "obstacle-milliseconds",
-        f.obstacle().map(o -> RestraintFactory.millisLeft(o, 0)).orElse(0L));
+    put(all, "obstacle-milliseconds", f.obstacle().map(o -> o.millisLeft(0)).orElse(0L));
     put(
         all,
         "obstacle-command",

@@ -149,7 +149,9 @@ final class SimulatedNode implements SimulatedParty {
         false,
         facts.keyspace().stats(),
         List.of(),
-        Map.of());
+        Map.of(),
+        List.of(),
+        false);
   }
 
   @Override
@@ -282,7 +284,9 @@ final class SimulatedNode implements SimulatedParty {
         false,
         info.keyStats(),
         List.of(),
-        Map.of());
+        Map.of(),
+        List.of(),
+        false);
   }
 
   private OptionalLong offset(NodeInfo info) {

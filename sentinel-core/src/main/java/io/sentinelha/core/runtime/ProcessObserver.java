@@ -97,7 +97,15 @@ record ProcessObserver(
             links.get().addresses(),
             links.get().lookupFailures());
     return new Observations(
-        connection, usesTls, refusals, minReplicas, this::lastSwitch, findings, network);
+        connection,
+        usesTls,
+        refusals,
+        minReplicas,
+        this::lastSwitch,
+        findings,
+        network,
+        Map.of(),
+        false);
   }
 
   private Optional<Observations.Switch> lastSwitch(String name) {

@@ -10,8 +10,6 @@ import java.util.Optional;
 /**
  * A problem or a piece of advice for the operator, with its remedy. The supervisor, its checks
  * before a switchover and the command line all make theirs through a {@link FindingCode}.
- *
- * <p>It is not a record, because that would make {@link Remedy} a part of the released Java API.
  */
 public final class Finding {
 
@@ -79,56 +77,6 @@ public final class Finding {
     this.since = since;
     this.remedy = remedy;
     this.isNote = isNote && severity == Severity.ADVICE;
-  }
-
-  /** A released constructor. */
-  public Finding(
-      Severity severity,
-      Impact impact,
-      String code,
-      String subject,
-      String text,
-      long since,
-      String remedy,
-      Optional<String> command) {
-    this(severity, impact, code, subject, text, since, remedy, command, false);
-  }
-
-  /** A released constructor; the remedy should end with the command. */
-  public Finding(
-      Severity severity,
-      Impact impact,
-      String code,
-      String subject,
-      String text,
-      long since,
-      String remedy,
-      Optional<String> command,
-      boolean isLastResort) {
-    this(
-        severity,
-        impact,
-        code,
-        subject,
-        text,
-        since,
-        TextRemedies.read(remedy, command, isLastResort),
-        false);
-  }
-
-  /** Released; see {@link FindingCode#critical(String, String)}. */
-  public static Finding critical(String code, String text, String remedy) {
-    return of(Severity.CRITICAL, code, text, Remedy.of(remedy));
-  }
-
-  /** Released; see {@link FindingCode#warning(String, String)}. */
-  public static Finding warning(String code, String text, String remedy) {
-    return of(Severity.WARNING, code, text, Remedy.of(remedy));
-  }
-
-  /** Released; see {@link FindingCode#advice(String, String)}. */
-  public static Finding advice(String code, String text, String remedy) {
-    return of(Severity.ADVICE, code, text, Remedy.of(remedy));
   }
 
   static Finding of(Severity severity, String code, String text, Remedy remedy) {
@@ -207,7 +155,7 @@ public final class Finding {
     return new Finding(other, impact, code, subject, text, since, remedy, isNote);
   }
 
-  /** For a check that a working setup of an earlier release can fail. */
+  /** For a check that an unchanged, working setup can fail. */
   public Finding asNote() {
     return new Finding(Severity.ADVICE, impact, code, subject, text, since, remedy, true);
   }

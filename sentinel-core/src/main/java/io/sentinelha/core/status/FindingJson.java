@@ -15,7 +15,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Writes a finding as JSON, and reads that of a supervisor of any release. */
+/** Writes a finding as JSON, and reads it. */
 public final class FindingJson {
 
   private FindingJson() {}
@@ -51,13 +51,12 @@ public final class FindingJson {
   }
 
   private static void write(ArrayNode json, Argument argument) {
-    if (argument instanceof ShellCommand.Literal literal) {
-      json.add(literal.value());
-    } else if (argument instanceof ShellCommand.Variable variable) {
-      json.addObject().put("prefix", variable.prefix()).put("variable", variable.name());
-    } else {
-      String key = argument instanceof ShellCommand.Connection ? "connection" : "shell";
-      json.addObject().put(key, argument.typed());
+    switch (argument) {
+      case ShellCommand.Literal literal -> json.add(literal.value());
+      case ShellCommand.Variable variable ->
+          json.addObject().put("prefix", variable.prefix()).put("variable", variable.name());
+      case ShellCommand.Connection connection ->
+          json.addObject().put("connection", connection.typed());
     }
   }
 
@@ -72,9 +71,7 @@ public final class FindingJson {
             .filter(known -> wireName(known).equals(json.path("severity").asString("")))
             .findFirst()
             .orElse(Severity.WARNING);
-    // An older supervisor sends no rank.
-    int rank =
-        json.path("rank").asInt(rank(FindingCode.OUTAGE.is(code) ? Impact.OUTAGE : Impact.NONE));
+    int rank = json.path("rank").asInt(rank(Impact.NONE));
     JsonNode age = json.path("forMillis");
     return new Finding(
         severity,

@@ -36,39 +36,16 @@ public record Observations(
     boolean isRedisSentinel) {
 
   public static final Observations NONE =
-      new Observations("", false, Map.of(), Map.of(), name -> Optional.empty(), List.of());
-
-  /** The released constructor. */
-  public Observations(
-      String connection,
-      boolean nodesUseTls,
-      Map<Endpoint, String> refusals,
-      Map<Endpoint, Integer> minReplicas,
-      Function<String, Optional<Switch>> lastSwitch,
-      List<Finding> findings) {
-    this(connection, nodesUseTls, refusals, minReplicas, lastSwitch, findings, Network.UNKNOWN);
-  }
-
-  /** The constructor of release 1.1.0. */
-  public Observations(
-      String connection,
-      boolean nodesUseTls,
-      Map<Endpoint, String> refusals,
-      Map<Endpoint, Integer> minReplicas,
-      Function<String, Optional<Switch>> lastSwitch,
-      List<Finding> findings,
-      Network network) {
-    this(
-        connection,
-        nodesUseTls,
-        refusals,
-        minReplicas,
-        lastSwitch,
-        findings,
-        network,
-        Map.of(),
-        false);
-  }
+      new Observations(
+          "",
+          false,
+          Map.of(),
+          Map.of(),
+          name -> Optional.empty(),
+          List.of(),
+          Network.UNKNOWN,
+          Map.of(),
+          false);
 
   /** A copy with what is known about the replicas' confirmations. */
   public Observations with(Confirmations.Evidence evidence) {

@@ -24,25 +24,6 @@ public final class Precheck {
       this.blocks = blocks;
     }
 
-    /** The released constructor. */
-    public Item(
-        String code,
-        Optional<Endpoint> master,
-        Optional<Endpoint> node,
-        boolean blocks,
-        String text,
-        String remedy) {
-      this(
-          Finding.of(
-                  Finding.Severity.ADVICE,
-                  code,
-                  text,
-                  TextRemedies.read(remedy, Optional.empty(), false))
-              .about(node.map(Endpoint::toString).orElse("")),
-          master,
-          blocks);
-    }
-
     /** A finding that applies while that node is the master, or once it has become the master. */
     public static Item ifMasterIs(Endpoint master, Finding finding, boolean blocks) {
       return new Item(finding, Optional.of(master), blocks);

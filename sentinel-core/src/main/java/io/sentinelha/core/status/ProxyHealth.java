@@ -23,27 +23,6 @@ public record ProxyHealth(
     long clients,
     long maxClients) {
 
-  /** The released constructor. */
-  public ProxyHealth(
-      int waitReplicas,
-      String user,
-      String host,
-      Optional<String> unreachable,
-      Optional<String> loginRefused,
-      Optional<String> confirmationRefused,
-      Optional<String> unconfirmed) {
-    this(
-        waitReplicas,
-        user,
-        host,
-        unreachable,
-        loginRefused,
-        confirmationRefused,
-        unconfirmed,
-        0,
-        0);
-  }
-
   /** Ignores the fields of later releases; empty without a valid {@code wait-replicas}. */
   public static Optional<ProxyHealth> of(Map<String, String> fields) {
     return Optional.ofNullable(fields.get("wait-replicas"))

@@ -48,9 +48,6 @@ public record ShellCommand(List<Argument> arguments, Optional<Endpoint> node) {
   /** The options that reach the supervisor. The command line replaces them with its own. */
   public record Connection(String typed) implements Argument {}
 
-  /** Shell text from a supervisor that sends no argument lists. */
-  public record Verbatim(String typed) implements Argument {}
-
   public static ShellCommand of(String... arguments) {
     return new ShellCommand(List.of(), Optional.empty()).with(arguments);
   }

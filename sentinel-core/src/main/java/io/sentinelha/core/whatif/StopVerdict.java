@@ -50,11 +50,6 @@ public record StopVerdict(Answer answer, Cause cause, String reason) {
     NO_SPARE_REPLICA
   }
 
-  /** The constructor of release 1.2.0. */
-  public StopVerdict(Answer answer, String reason) {
-    this(answer, answer == Answer.NO ? Cause.NODE_NOT_READY : Cause.NONE, reason);
-  }
-
   /** The verdict for one node of the group. */
   public static StopVerdict of(SupervisorView view, Confirmations group, NodeView node) {
     return unsettled(group)

@@ -37,7 +37,7 @@ class ReadServerLinesTest {
     assertThat(server.listen())
         .isEqualTo(
             new ServerSettings.Listen(
-                26379, List.of("*", "-::*"), Optional.empty(), 511, Optional.empty(), 0));
+                26379, List.of("*", "-::*"), Optional.empty(), 511, Optional.empty(), 0, ""));
     assertThat(server.clients().protectedMode()).isFalse();
     assertThat(server.clients().most()).isEqualTo(10_000);
     assertThat(server.clients().idleTimeout()).isZero();
@@ -48,12 +48,22 @@ class ReadServerLinesTest {
             ClientClass.PUBSUB, new OutputLimit(32 << 20, 8 << 20, Duration.ofMinutes(1)));
     assertThat(server.clients().aclLogLength()).isEqualTo(128);
     assertThat(server.logging())
-        .isEqualTo(new ServerSettings.Logging(LogLevel.NOTICE, "", false, "redis", "local0"));
+        .isEqualTo(
+            new ServerSettings.Logging(
+                LogLevel.NOTICE,
+                "",
+                false,
+                "redis",
+                "local0",
+                ServerSettings.LogFormat.LEGACY,
+                ServerSettings.LogTimestampFormat.LEGACY));
     assertThat(server.daemon())
         .isEqualTo(
             new ServerSettings.Daemon(
                 folder, false, "", Supervision.NO, Duration.ofSeconds(10), Set.of(), Set.of()));
-    assertThat(server.metrics()).isEqualTo(new ServerSettings.Metrics(0, "127.0.0.1"));
+    assertThat(server.metrics())
+        .isEqualTo(
+            new ServerSettings.Metrics(0, "127.0.0.1", Optional.empty(), false, Optional.empty()));
     assertThat(server.requirePass()).isEmpty();
   }
 
@@ -104,7 +114,8 @@ class ReadServerLinesTest {
                 Optional.of("10.0.0.2"),
                 5,
                 Optional.of("s.sock"),
-                0700));
+                0700,
+                ""));
     assertThat(server.clients())
         .isEqualTo(
             new ServerSettings.Clients(
@@ -119,7 +130,15 @@ class ReadServerLinesTest {
                 Map.of("PING", "pong", "SHUTDOWN", ""),
                 0));
     assertThat(server.logging())
-        .isEqualTo(new ServerSettings.Logging(LogLevel.NOTHING, "a.log", true, "ours", "local7"));
+        .isEqualTo(
+            new ServerSettings.Logging(
+                LogLevel.NOTHING,
+                "a.log",
+                true,
+                "ours",
+                "local7",
+                ServerSettings.LogFormat.LEGACY,
+                ServerSettings.LogTimestampFormat.LEGACY));
     assertThat(server.daemon())
         .isEqualTo(
             new ServerSettings.Daemon(
@@ -130,7 +149,9 @@ class ReadServerLinesTest {
                 Duration.ofSeconds(3),
                 Set.of(ShutdownFlag.NOSAVE, ShutdownFlag.NOW),
                 Set.of()));
-    assertThat(server.metrics()).isEqualTo(new ServerSettings.Metrics(9121, "::"));
+    assertThat(server.metrics())
+        .isEqualTo(
+            new ServerSettings.Metrics(9121, "::", Optional.empty(), false, Optional.empty()));
     assertThat(server.requirePass()).contains("a b");
   }
 

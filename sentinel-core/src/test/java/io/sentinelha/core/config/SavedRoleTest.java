@@ -10,8 +10,11 @@ import io.sentinelha.core.engine.DurableState.Peer;
 import io.sentinelha.core.engine.DurableState.Primary;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.SavedRole;
+import io.sentinelha.core.engine.StockMemory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,7 +53,10 @@ class SavedRoleTest {
                     p.pause(),
                     p.removals(),
                     p.view(),
-                    ROLE));
+                    ROLE,
+                    Optional.empty(),
+                    StockMemory.NONE,
+                    Map.of()));
     assertThat(file.save(state).isSaved()).isTrue();
   }
 

@@ -8,6 +8,8 @@ import io.sentinelha.core.engine.LineChange;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.Removal;
 import io.sentinelha.core.engine.SavedCopy;
+import io.sentinelha.core.engine.SavedRole;
+import io.sentinelha.core.engine.StockMemory;
 import io.sentinelha.quorum.Epoch;
 import io.sentinelha.quorum.view.View;
 import java.util.ArrayList;
@@ -91,7 +93,13 @@ public final class StateChanges {
                 p.settings(),
                 p.replicas(),
                 p.peers(),
-                pause));
+                pause,
+                List.of(),
+                Optional.empty(),
+                SavedRole.NONE,
+                Optional.empty(),
+                StockMemory.NONE,
+                Map.of()));
   }
 
   static DurableState removals(DurableState state, String name, List<Removal> removals) {
@@ -108,7 +116,12 @@ public final class StateChanges {
                 p.replicas(),
                 p.peers(),
                 p.pause(),
-                removals));
+                removals,
+                Optional.empty(),
+                SavedRole.NONE,
+                Optional.empty(),
+                StockMemory.NONE,
+                Map.of()));
   }
 
   static DurableState view(DurableState state, String name, Optional<View> view) {
@@ -126,7 +139,11 @@ public final class StateChanges {
                 p.peers(),
                 p.pause(),
                 p.removals(),
-                view));
+                view,
+                SavedRole.NONE,
+                Optional.empty(),
+                StockMemory.NONE,
+                Map.of()));
   }
 
   static DurableState remove(DurableState state, String name) {

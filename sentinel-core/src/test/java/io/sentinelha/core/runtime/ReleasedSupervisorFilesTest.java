@@ -23,6 +23,8 @@ import io.sentinelha.testkit.TestResources;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -126,7 +128,10 @@ final class ReleasedSupervisorFilesTest {
             m.pause(),
             m.removals(),
             m.view(),
-            marked);
+            marked,
+            Optional.empty(),
+            StockMemory.NONE,
+            Map.of());
 
     ConfigFileStateStore store = new ConfigFileStateStore(opened);
     store.open();

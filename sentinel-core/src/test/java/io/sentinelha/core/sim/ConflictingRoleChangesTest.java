@@ -8,6 +8,7 @@ import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.Restraint;
+import io.sentinelha.core.engine.RestraintKind;
 import io.sentinelha.quorum.Epoch;
 import io.sentinelha.testkit.Slow;
 import java.util.ArrayList;
@@ -99,7 +100,7 @@ final class ConflictingRoleChangesTest {
         .containsExactly(world.data(1));
     assertThat(world.supervisor(1).master(MASTER).restraint())
         .map(Restraint::reason)
-        .contains(Restraint.IMPORTING);
+        .contains(RestraintKind.IMPORTING.reason());
   }
 
   @ParameterizedTest

@@ -8,6 +8,7 @@ import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.status.FindingCode;
 import io.sentinelha.core.status.HealthReport;
 import io.sentinelha.core.status.HealthVerdict;
+import io.sentinelha.core.status.health.HealthChecks;
 import io.sentinelha.core.status.report.StatusJson;
 import java.io.IOException;
 import java.util.stream.IntStream;
@@ -34,7 +35,7 @@ final class DisagreementTest {
 
   private HealthReport report(int index) {
     SimulatedSupervisor supervisor = world.supervisor(index);
-    return HealthReport.of(supervisor.view(), supervisor.localNow());
+    return HealthChecks.report(supervisor.view(), supervisor.localNow());
   }
 
   private boolean reportsDisagreement(int index) {

@@ -166,7 +166,7 @@ final class FailoverDelayTest extends StockScenario {
     assertThat(status())
         .contains(wait.reason(), "another " + left / 1_000 + " s", "sentinel failover p");
     assertThat(WhatIf.of(supervisor.view(), MASTER, supervisor.localNow()).orElseThrow().obstacle())
-        .contains(new Restraint(left, wait.reason()));
+        .contains(new Restraint(wait.kind(), left, wait.details()));
     assertThat(events())
         .anyMatch(e -> e.contains(wait.reason()) && e.endsWith("command=\"sentinel failover p\""));
 

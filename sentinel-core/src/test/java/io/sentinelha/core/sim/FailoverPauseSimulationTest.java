@@ -11,7 +11,7 @@ import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.forecast.Forecast;
 import io.sentinelha.core.forecast.WhatIf;
-import io.sentinelha.core.status.HealthReport;
+import io.sentinelha.core.status.health.HealthChecks;
 import io.sentinelha.core.status.report.StatusJson;
 import java.util.ArrayList;
 import java.util.List;
@@ -175,7 +175,7 @@ final class FailoverPauseSimulationTest {
     pauseFor(world, 1, PAUSE_MILLIS);
     SimulatedSupervisor asked = world.supervisor(1);
 
-    String status = StatusJson.of(HealthReport.of(asked.view(), asked.localNow()), "", 0);
+    String status = StatusJson.of(HealthChecks.report(asked.view(), asked.localNow()), "", 0);
 
     assertThat(status).contains(REASON);
   }
@@ -186,7 +186,7 @@ final class FailoverPauseSimulationTest {
     pauseFor(world, 1, 1_830_000);
     SimulatedSupervisor asked = world.supervisor(1);
 
-    String status = StatusJson.of(HealthReport.of(asked.view(), asked.localNow()), "", 0);
+    String status = StatusJson.of(HealthChecks.report(asked.view(), asked.localNow()), "", 0);
 
     assertThat(status).contains("blocked for another 30 min");
   }

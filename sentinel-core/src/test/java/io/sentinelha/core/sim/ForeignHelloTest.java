@@ -9,7 +9,7 @@ import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.HelloMessage;
 import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.PrimarySettings;
-import io.sentinelha.core.status.HealthReport;
+import io.sentinelha.core.status.health.HealthChecks;
 import io.sentinelha.core.status.report.StatusJson;
 import io.sentinelha.quorum.Epoch;
 import java.util.List;
@@ -47,7 +47,7 @@ final class ForeignHelloTest {
 
   private String status() {
     SimulatedSupervisor asked = world.supervisor(1);
-    return StatusJson.of(HealthReport.of(asked.view(), asked.localNow()), "", 0);
+    return StatusJson.of(HealthChecks.report(asked.view(), asked.localNow()), "", 0);
   }
 
   private void agreeOnMembers() {

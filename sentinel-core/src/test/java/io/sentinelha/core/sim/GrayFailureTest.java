@@ -10,11 +10,11 @@ import io.sentinelha.core.engine.Guard;
 import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.Restraint;
-import io.sentinelha.core.engine.RestraintFactory;
+import io.sentinelha.core.engine.RestraintKind;
 import io.sentinelha.core.engine.WriteSafety;
 import io.sentinelha.core.forecast.Forecast;
 import io.sentinelha.core.forecast.WhatIf;
-import io.sentinelha.core.status.HealthReport;
+import io.sentinelha.core.status.health.HealthChecks;
 import io.sentinelha.core.status.report.StatusJson;
 import java.util.ArrayList;
 import java.util.List;
@@ -96,15 +96,17 @@ final class GrayFailureTest {
     assertThat(supervisor.notices)
         .filteredOn(notice -> notice.event().equals("+failover-held-back"))
         .singleElement()
-        .matches(notice -> notice.details().contains(Restraint.REPLICAS_RECEIVE_WRITES))
+        .matches(
+            notice -> notice.details().contains(RestraintKind.REPLICAS_RECEIVE_WRITES.reason()))
         .matches(notice -> notice.details().contains(" for -1 ms "));
     assertThat(supervisor.master(MASTER).outage())
         .extracting(Account.Moment::details)
-        .contains(Restraint.REPLICAS_RECEIVE_WRITES);
-    String status = StatusJson.of(HealthReport.of(supervisor.view(), supervisor.localNow()), "", 0);
+        .contains(RestraintKind.REPLICAS_RECEIVE_WRITES.reason());
+    String status =
+        StatusJson.of(HealthChecks.report(supervisor.view(), supervisor.localNow()), "", 0);
     assertThat(status).contains("postponed while the master takes writes", "sentinel failover p");
     Forecast forecast = WhatIf.of(supervisor.view(), MASTER, supervisor.localNow()).orElseThrow();
-    assertThat(forecast.obstacle()).map(RestraintFactory::expires).contains(false);
+    assertThat(forecast.obstacle()).map(Restraint::expires).contains(false);
 
     world.data(1).kill();
     awaitPromotion(world, USUAL_FAILOVER_MILLIS);

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.status.Finding;
-import io.sentinelha.core.status.HealthReport;
+import io.sentinelha.core.status.health.HealthChecks;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -29,7 +29,11 @@ final class HandPromotionAdviceTest {
     world.data(3).promoteByHand();
     world.run(3_000);
     SimulatedSupervisor survivor = world.supervisor(1);
-    return HealthReport.of(survivor.view(), survivor.localNow()).masters().get(0).findings().get(0);
+    return HealthChecks.report(survivor.view(), survivor.localNow())
+        .masters()
+        .get(0)
+        .findings()
+        .get(0);
   }
 
   private void settle() {

@@ -10,7 +10,7 @@ import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.StockView;
 import io.sentinelha.core.engine.WriteSafety;
-import io.sentinelha.core.status.HealthReport;
+import io.sentinelha.core.status.health.HealthChecks;
 import io.sentinelha.core.status.report.StatusJson;
 import io.sentinelha.quorum.stock.Obstacle;
 import io.sentinelha.quorum.view.View;
@@ -176,7 +176,7 @@ final class LosslessGroup {
 
   String status() {
     SimulatedSupervisor supervisor = world.supervisor(1);
-    return StatusJson.of(HealthReport.of(supervisor.view(), supervisor.localNow()), "", 0);
+    return StatusJson.of(HealthChecks.report(supervisor.view(), supervisor.localNow()), "", 0);
   }
 
   void forceFailover() {

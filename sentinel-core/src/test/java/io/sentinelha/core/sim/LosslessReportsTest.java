@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sentinelha.core.engine.Account;
 import io.sentinelha.core.forecast.Forecast;
 import io.sentinelha.core.forecast.WhatIf;
-import io.sentinelha.core.status.HealthReport;
+import io.sentinelha.core.status.health.HealthChecks;
 import io.sentinelha.core.status.report.StatusJson;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -31,7 +31,7 @@ final class LosslessReportsTest {
 
   private String status() {
     SimulatedSupervisor one = world.supervisor(1);
-    return StatusJson.of(HealthReport.of(one.view(), world.scheduler.now()), "", 0);
+    return StatusJson.of(HealthChecks.report(one.view(), world.scheduler.now()), "", 0);
   }
 
   private Account leadersLastRecord() {

@@ -128,7 +128,7 @@ final class SimulatedSite {
   private boolean hasChangedSince(long epoch, Kind kind) {
     return supervisors.stream()
         .map(s -> roleAt(s).record().chosen())
-        .anyMatch(role -> role.since() > epoch && role.isStandby() == kind.isStandby());
+        .anyMatch(role -> role.since() > epoch && role.isStandby() == kind.followsSource());
   }
 
   /** What {@code status} asks of an operator after a master has started without its data. */

@@ -372,10 +372,12 @@ final class StandbyHealthTest {
             m.proxies(),
             m.leftAlone(),
             m.rememberedView(),
-            m.standby());
+            m.standby(),
+            Optional.empty(),
+            Optional.empty());
 
     HealthReport report =
-        HealthReport.of(first(standby).view(), List.of(lossless), now(), Observations.NONE);
+        HealthChecks.report(first(standby).view(), List.of(lossless), now(), Observations.NONE);
 
     assertThat(report.masters().get(0).has("standby-lossless")).isTrue();
   }

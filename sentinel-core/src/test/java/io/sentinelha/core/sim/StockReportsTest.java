@@ -3,7 +3,7 @@ package io.sentinelha.core.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.sim.SimulatedDataServer.StartupData;
-import io.sentinelha.core.status.HealthReport;
+import io.sentinelha.core.status.health.HealthChecks;
 import io.sentinelha.core.status.report.StatusJson;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,7 +16,8 @@ final class StockReportsTest {
   private final SimulationRun world = group.world;
 
   private String status() {
-    return StatusJson.of(HealthReport.of(world.supervisor(1).view(), world.scheduler.now()), "", 0);
+    return StatusJson.of(
+        HealthChecks.report(world.supervisor(1).view(), world.scheduler.now()), "", 0);
   }
 
   @ParameterizedTest

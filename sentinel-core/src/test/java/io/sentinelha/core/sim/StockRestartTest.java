@@ -12,7 +12,7 @@ import io.sentinelha.core.lifecycle.NodeFiles;
 import io.sentinelha.core.lifecycle.NodeStart;
 import io.sentinelha.core.sim.SimulatedDataServer.StartupData;
 import io.sentinelha.core.sim.run.RunOutcome;
-import io.sentinelha.core.status.HealthReport;
+import io.sentinelha.core.status.health.HealthChecks;
 import io.sentinelha.core.status.report.StatusJson;
 import io.sentinelha.core.whatif.Confirmations;
 import io.sentinelha.testkit.Computes;
@@ -226,7 +226,7 @@ final class StockRestartTest {
     assertWaits();
 
     SimulatedSupervisor supervisor = world.supervisor(1);
-    assertThat(StatusJson.of(HealthReport.of(supervisor.view(), supervisor.localNow()), "", 0))
+    assertThat(StatusJson.of(HealthChecks.report(supervisor.view(), supervisor.localNow()), "", 0))
         .contains("waits for " + third.address + ",", "left only on " + third.address);
     group.forceFailover();
     group.awaitEvent("+failover-unsafe");

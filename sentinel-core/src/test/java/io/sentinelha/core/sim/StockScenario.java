@@ -7,7 +7,7 @@ import io.sentinelha.core.engine.EngineReply;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.sim.SimulatedDataServer.StartupData;
-import io.sentinelha.core.status.HealthReport;
+import io.sentinelha.core.status.health.HealthChecks;
 import io.sentinelha.core.status.report.StatusJson;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,7 +56,7 @@ abstract class StockScenario {
 
   String status() {
     SimulatedSupervisor supervisor = world.supervisor(1);
-    return StatusJson.of(HealthReport.of(supervisor.view(), supervisor.localNow()), "", 0);
+    return StatusJson.of(HealthChecks.report(supervisor.view(), supervisor.localNow()), "", 0);
   }
 
   void force() {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.forecast.Forecast;
 import io.sentinelha.core.forecast.Forecast.Outcome;
-import io.sentinelha.core.status.HealthReport;
+import io.sentinelha.core.status.health.HealthChecks;
 import io.sentinelha.core.status.report.StatusJson;
 import java.io.IOException;
 import java.util.List;
@@ -112,6 +112,7 @@ final class ZoneLossTest {
   private static JsonNode status(ZonedGroup group) throws IOException {
     SimulatedSupervisor first = group.world.supervisor(1);
     return new ObjectMapper()
-        .readTree(StatusJson.of(HealthReport.of(first.view(), group.world.scheduler.now()), "", 0));
+        .readTree(
+            StatusJson.of(HealthChecks.report(first.view(), group.world.scheduler.now()), "", 0));
   }
 }

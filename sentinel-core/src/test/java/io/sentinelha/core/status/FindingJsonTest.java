@@ -4,16 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.engine.Credentials;
 import io.sentinelha.core.engine.Endpoint;
-import io.sentinelha.core.engine.Restraint;
-import io.sentinelha.core.engine.RestraintFactory;
-import io.sentinelha.core.engine.RestraintKind;
 import io.sentinelha.core.status.Finding.Impact;
-import io.sentinelha.core.status.Finding.Severity;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
-/** A finding reaches the command line whole, and the released constructors still make one. */
+/** A finding reaches the command line whole. */
 final class FindingJsonTest {
 
   @Test
@@ -43,21 +38,5 @@ final class FindingJsonTest {
             "either: redis-cli -h ::1 -p 6379 SET '' 'a b'. Or:"
                 + " sentinel set --all 'it'\\''s' auth-pass \"${MASTER_PASSWORD:?}\" -p 2;"
                 + " sentinel failover 'it'\\''s' -p 2");
-  }
-
-  @Test
-  void theReleasedConstructorsKeepWhatTheyAreGiven() {
-    String remedy = "first: sentinel status. Then: kill 1";
-    Finding finding =
-        new Finding(
-            Severity.WARNING, Impact.NONE, "own", "", "", -1, remedy, Optional.of("kill 1"), true);
-
-    assertThat(finding.code()).isEqualTo("own");
-    assertThat(finding.remedy()).isEqualTo(remedy);
-    assertThat(finding.command()).contains("kill 1");
-    assertThat(finding.isLastResort()).isTrue();
-    assertThat(new Restraint(5, Restraint.PAUSED + ": why"))
-        .isEqualTo(RestraintFactory.create(RestraintKind.PAUSE, 5, ": why"));
-    assertThat(new Restraint(5, "anything else").isProtective()).isFalse();
   }
 }

@@ -27,11 +27,7 @@ final class WordingTest {
               .formatted(SENTENCE)
           + "[.](?:startsWith|endsWith|contains|includes|matches|match|equals)[(](?!\"[A-Z]{3})";
 
-  /** The released ways to make a finding without a code, or a restraint without a kind. */
-  private static final String UNTYPED =
-      "\\bFinding[.](?:critical|warning|advice)[(]|new Restraint[(](?!this|kind)";
-
-  private static final Pattern FORBIDDEN = Pattern.compile(MATCH + "|" + UNTYPED);
+  private static final Pattern FORBIDDEN = Pattern.compile(MATCH);
 
   @Test
   void theProductDecidesByCodesAndKinds() throws IOException {
@@ -59,12 +55,10 @@ final class WordingTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "r.reason().startsWith(Restraint.PAUSED)",
+        "r.reason().startsWith(PAUSED)",
         "finding.path(\"text\").asString().equals(item.text())",
         "finding.path(\"text\").asString(\"\").equals(item.text())",
-        "finding.remedy.includes(name)",
-        "Finding.warning(\"code\", text, remedy)",
-        "new Restraint(until, why)"
+        "finding.remedy.includes(name)"
       })
   void suchCodeIsFound(String code) {
     assertThat(code).containsPattern(FORBIDDEN);

@@ -105,100 +105,7 @@ public record DurableState(
       copies = Collections.unmodifiableMap(new LinkedHashMap<>(copies));
     }
 
-    /** The constructor of release 1.4.0. */
-    public Primary(
-        String name,
-        Endpoint address,
-        Epoch configEpoch,
-        Epoch leaderEpoch,
-        PrimarySettings settings,
-        List<Endpoint> replicas,
-        List<Peer> peers,
-        Optional<Pause> pause,
-        List<Removal> removals,
-        Optional<View> view,
-        SavedRole role) {
-      this(
-          name,
-          address,
-          configEpoch,
-          leaderEpoch,
-          settings,
-          replicas,
-          peers,
-          pause,
-          removals,
-          view,
-          role,
-          Optional.empty(),
-          StockMemory.NONE,
-          Map.of());
-    }
-
-    /** A master that has never been a standby or a source. */
-    public Primary(
-        String name,
-        Endpoint address,
-        Epoch configEpoch,
-        Epoch leaderEpoch,
-        PrimarySettings settings,
-        List<Endpoint> replicas,
-        List<Peer> peers,
-        Optional<Pause> pause,
-        List<Removal> removals,
-        Optional<View> view) {
-      this(
-          name,
-          address,
-          configEpoch,
-          leaderEpoch,
-          settings,
-          replicas,
-          peers,
-          pause,
-          removals,
-          view,
-          SavedRole.NONE);
-    }
-
-    /** A master without a view. */
-    public Primary(
-        String name,
-        Endpoint address,
-        Epoch configEpoch,
-        Epoch leaderEpoch,
-        PrimarySettings settings,
-        List<Endpoint> replicas,
-        List<Peer> peers,
-        Optional<Pause> pause,
-        List<Removal> removals) {
-      this(
-          name,
-          address,
-          configEpoch,
-          leaderEpoch,
-          settings,
-          replicas,
-          peers,
-          pause,
-          removals,
-          Optional.empty());
-    }
-
-    /** A master without removals. */
-    public Primary(
-        String name,
-        Endpoint address,
-        Epoch configEpoch,
-        Epoch leaderEpoch,
-        PrimarySettings settings,
-        List<Endpoint> replicas,
-        List<Peer> peers,
-        Optional<Pause> pause) {
-      this(name, address, configEpoch, leaderEpoch, settings, replicas, peers, pause, List.of());
-    }
-
-    /** A master without removals or a pause. */
+    /** A master of which only the nodes, the peers and the settings are known. */
     public Primary(
         String name,
         Endpoint address,
@@ -207,7 +114,21 @@ public record DurableState(
         PrimarySettings settings,
         List<Endpoint> replicas,
         List<Peer> peers) {
-      this(name, address, configEpoch, leaderEpoch, settings, replicas, peers, Optional.empty());
+      this(
+          name,
+          address,
+          configEpoch,
+          leaderEpoch,
+          settings,
+          replicas,
+          peers,
+          Optional.empty(),
+          List.of(),
+          Optional.empty(),
+          SavedRole.NONE,
+          Optional.empty(),
+          StockMemory.NONE,
+          Map.of());
     }
 
     /** Whether any node or peer is known by a host name. */

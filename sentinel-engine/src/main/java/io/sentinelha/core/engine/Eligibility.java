@@ -19,12 +19,8 @@ public record Eligibility(
     Optional<String> doubt,
     boolean canBeForced) {
 
-  public static final Eligibility ELIGIBLE = new Eligibility(Optional.empty(), false, false);
-
-  /** The constructor of release 1.0.0. */
-  public Eligibility(Optional<String> exclusion, boolean isLagging, boolean inFullSync) {
-    this(exclusion, isLagging, inFullSync, Optional.empty(), exclusion.isEmpty());
-  }
+  public static final Eligibility ELIGIBLE =
+      new Eligibility(Optional.empty(), false, false, Optional.empty(), true);
 
   /** Why a failover would not promote it at once; empty if it could. */
   public Optional<String> obstacle() {

@@ -83,131 +83,6 @@ public record PrimarySettings(
     renamedCommands = Map.copyOf(renamedCommands);
   }
 
-  /** The constructor of release 1.2.0: later settings have their defaults. */
-  public PrimarySettings(
-      int quorum,
-      long downAfterMillis,
-      long failoverTimeoutMillis,
-      int parallelSyncs,
-      Credentials auth,
-      Map<String, String> renamedCommands,
-      long rebootDownAfterMillis,
-      long refusedDownAfterMillis,
-      Guard guard,
-      Optional<String> notificationScript,
-      Optional<String> reconfigScript,
-      boolean offsetFirst,
-      boolean failsOverAtOnce,
-      long failoverCooldownMillis,
-      WriteSafety writeSafety,
-      long priorityMaxLagMillis,
-      ZoneSettings zones,
-      boolean postponesOnWrites,
-      OptionalLong maxFailoverDelay) {
-    this(
-        quorum,
-        downAfterMillis,
-        failoverTimeoutMillis,
-        parallelSyncs,
-        auth,
-        renamedCommands,
-        rebootDownAfterMillis,
-        refusedDownAfterMillis,
-        guard,
-        notificationScript,
-        reconfigScript,
-        offsetFirst,
-        failsOverAtOnce,
-        failoverCooldownMillis,
-        writeSafety,
-        priorityMaxLagMillis,
-        zones,
-        postponesOnWrites,
-        maxFailoverDelay,
-        AcceptedDifferences.NONE,
-        Optional.empty());
-  }
-
-  /** The constructor of release 1.0.0: later settings have their defaults. */
-  public PrimarySettings(
-      int quorum,
-      long downAfterMillis,
-      long failoverTimeoutMillis,
-      int parallelSyncs,
-      Credentials auth,
-      Map<String, String> renamedCommands,
-      long rebootDownAfterMillis,
-      long refusedDownAfterMillis,
-      Guard guard,
-      Optional<String> notificationScript,
-      Optional<String> reconfigScript,
-      boolean offsetFirst,
-      boolean failsOverAtOnce,
-      long failoverCooldownMillis,
-      WriteSafety writeSafety,
-      long priorityMaxLagMillis,
-      ZoneSettings zones,
-      boolean postponesOnWrites) {
-    this(
-        quorum,
-        downAfterMillis,
-        failoverTimeoutMillis,
-        parallelSyncs,
-        auth,
-        renamedCommands,
-        rebootDownAfterMillis,
-        refusedDownAfterMillis,
-        guard,
-        notificationScript,
-        reconfigScript,
-        offsetFirst,
-        failsOverAtOnce,
-        failoverCooldownMillis,
-        writeSafety,
-        priorityMaxLagMillis,
-        zones,
-        postponesOnWrites,
-        OptionalLong.empty());
-  }
-
-  /** The constructor of the first release: later settings have their defaults. */
-  public PrimarySettings(
-      int quorum,
-      long downAfterMillis,
-      long failoverTimeoutMillis,
-      int parallelSyncs,
-      Credentials auth,
-      Map<String, String> renamedCommands,
-      long rebootDownAfterMillis,
-      long refusedDownAfterMillis,
-      Guard guard,
-      Optional<String> notificationScript,
-      Optional<String> reconfigScript,
-      boolean offsetFirst,
-      boolean failsOverAtOnce,
-      long failoverCooldownMillis,
-      WriteSafety writeSafety) {
-    this(
-        quorum,
-        downAfterMillis,
-        failoverTimeoutMillis,
-        parallelSyncs,
-        auth,
-        renamedCommands,
-        rebootDownAfterMillis,
-        refusedDownAfterMillis,
-        guard,
-        notificationScript,
-        reconfigScript,
-        offsetFirst,
-        failsOverAtOnce,
-        failoverCooldownMillis,
-        writeSafety,
-        DEFAULT_PRIORITY_MAX_LAG_MILLIS,
-        ZoneSettings.DEFAULT,
-        true);
-  }
-
   /** The settings of a master that has only a {@code monitor} line. */
   public static PrimarySettings defaults(int quorum) {
     return new PrimarySettings(
@@ -225,7 +100,13 @@ public record PrimarySettings(
         false,
         false,
         0,
-        WriteSafety.UNSET);
+        WriteSafety.UNSET,
+        DEFAULT_PRIORITY_MAX_LAG_MILLIS,
+        ZoneSettings.DEFAULT,
+        true,
+        OptionalLong.empty(),
+        AcceptedDifferences.NONE,
+        Optional.empty());
   }
 
   /** The guard to enforce: the configured one if it is on, otherwise that of write-safety. */

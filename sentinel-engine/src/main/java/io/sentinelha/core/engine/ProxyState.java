@@ -19,15 +19,11 @@ public record ProxyState(
     long holdId,
     Optional<String> whyNotAllCountMembers,
     Optional<AliasedRule> rule) {
-  public static final ProxyState NONE = new ProxyState(List.of(), 0, 0);
+  public static final ProxyState NONE =
+      new ProxyState(List.of(), 0, 0, Optional.empty(), Optional.empty());
 
   /** How long a proxy obeys a hold that is not renewed, because the leader may have died. */
   public static final long LEASE_MILLIS = 2_000;
-
-  /** The constructor of release 1.4.0. */
-  public ProxyState(List<Registration> registered, long epoch, long holdId) {
-    this(registered, epoch, holdId, Optional.empty(), Optional.empty());
-  }
 
   /**
    * What a proxy says about itself.

@@ -1,63 +1,29 @@
 package io.sentinelha.core.engine;
 
-import java.util.Objects;
-import java.util.stream.Stream;
-
 /**
- * A reason why automatic failover of a master is blocked. Forced failovers still run. Code decides
- * by its {@link RestraintKind}; the reason is only shown.
+ * A reason why automatic failover of a master is blocked. Forced failovers still run.
  *
- * <p>It is not a record, because that would make the kind a part of the released Java API.
+ * @param kind what code decides by
+ * @param until when it ends at the latest, on the engine's clock, or {@link #NO_DEADLINE}
+ * @param details text that continues the kind's reason; may be empty
  */
-public final class Restraint {
+public record Restraint(RestraintKind kind, long until, String details) {
 
-  /** Followed by the operator's note, if there is one. */
-  public static final String PAUSED = "paused by an operator";
-
-  public static final String LOGIN_REFUSED =
-      "the master is running and has a connected replica, but it refuses the"
-          + " supervisors' login";
-
-  public static final String REPLICAS_RECEIVE_WRITES =
-      "the master does not answer the supervisors, but its replicas still receive client writes";
-
-  public static final String IMPORTING = "the master replicates from a server outside the group";
-
-  /** Followed by what the best replica may lack. */
-  public static final String AWAITS_MASTER = "the master may return with data that no replica has";
-
-  final RestraintKind kind;
-  private final long until;
-  private final String reason;
-
-  Restraint(RestraintKind kind, long until, String reason) {
-    this.kind = kind;
-    this.until = until;
-    this.reason = reason;
-  }
-
-  /**
-   * The released constructor, whose callers can state a kind only by starting the reason with one
-   * of the constants. The product itself uses {@link RestraintFactory#create}.
-   */
-  public Restraint(long until, String reason) {
-    this(
-        Stream.of(RestraintKind.values())
-            .filter(named -> reason.startsWith(named.reason()))
-            .findFirst()
-            .orElse(RestraintKind.COOLDOWN),
-        until,
-        reason);
-  }
-
-  /** When it ends at the latest, on the engine's clock; Long.MAX_VALUE if it has no deadline. */
-  public long until() {
-    return until;
-  }
+  /** The {@link #until} of a wait that ends only with its condition. */
+  public static final long NO_DEADLINE = Long.MAX_VALUE;
 
   /** Text for operators. */
   public String reason() {
-    return reason;
+    return kind.reason() + details;
+  }
+
+  public boolean expires() {
+    return until != NO_DEADLINE;
+  }
+
+  /** The time left, as replies and events state it: -1 if there is no deadline, as for TTL. */
+  public long millisLeft(long now) {
+    return expires() ? until - now : -1;
   }
 
   /** Whether an operator has paused failovers. */
@@ -77,24 +43,6 @@ public final class Restraint {
 
   /** The same restraint on a clock that starts at this moment. */
   public Restraint countedFrom(long moment) {
-    return until == Long.MAX_VALUE ? this : new Restraint(kind, until - moment, reason);
-  }
-
-  @Override
-  public boolean equals(Object other) {
-    return other instanceof Restraint that
-        && kind == that.kind
-        && until == that.until
-        && reason.equals(that.reason);
-  }
-
-  @Override
-  public int hashCode() {
-    return Objects.hash(until, reason);
-  }
-
-  @Override
-  public String toString() {
-    return "Restraint[until=" + until + ", reason=" + reason + "]";
+    return expires() ? new Restraint(kind, until - moment, details) : this;
   }
 }

@@ -38,22 +38,6 @@ public record SavedRole(RoleRecord record, List<Position> received, StandbyMemor
     return new SavedRole(record, received, other);
   }
 
-  /**
-   * @deprecated pass a {@link StandbyMemory}
-   */
-  @Deprecated
-  public SavedRole with(Marks marks) {
-    return new SavedRole(record, received, StandbyMarks.read(marks));
-  }
-
-  /**
-   * @deprecated use {@link #memory}
-   */
-  @Deprecated
-  public Marks marks() {
-    return StandbyMarks.write(memory);
-  }
-
   /** The marks, followed by what a standby has {@link #received}. */
   public List<Position> histories() {
     return Stream.concat(StandbyMarks.write(memory).entries().stream(), received.stream()).toList();

@@ -2,7 +2,6 @@ package io.sentinelha.core.engine;
 
 import io.sentinelha.quorum.standby.Generations;
 import io.sentinelha.quorum.standby.Lineage;
-import io.sentinelha.quorum.standby.Marks;
 import io.sentinelha.quorum.standby.StandbyMarks;
 import io.sentinelha.quorum.standby.StandbyMemory;
 import java.util.LinkedHashMap;
@@ -25,27 +24,6 @@ public record StandbyDetails(
   public static final StandbyDetails NONE =
       new StandbyDetails(
           StandbyMemory.NONE, Map.of(), "", PromotionRisk.NONE, PromotedData.UNKNOWN);
-
-  /**
-   * @deprecated pass a {@link StandbyMemory}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester") // Its annotation is no dependency of this project.
-  public StandbyDetails(
-      Marks marks,
-      Map<String, Map<String, String>> reports,
-      String followedSource,
-      PromotionRisk promotion) {
-    this(StandbyMarks.read(marks), reports, followedSource, promotion, PromotedData.UNKNOWN);
-  }
-
-  /**
-   * @deprecated use {@link #memory}
-   */
-  @Deprecated
-  public Marks marks() {
-    return StandbyMarks.write(memory);
-  }
 
   /** The report of the link that speaks for the group; empty without one. */
   public Map<String, String> report(StandbyView standby) {

@@ -55,7 +55,7 @@ public record StandbyView(
   }
 
   public boolean isStandby() {
-    return kind().isStandby();
+    return kind().followsSource();
   }
 
   /** How long ago a standby last had all of the source's data; empty if unknown. */

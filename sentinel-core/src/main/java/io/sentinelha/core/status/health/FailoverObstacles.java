@@ -3,7 +3,6 @@ package io.sentinelha.core.status.health;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.QuorumCheck;
 import io.sentinelha.core.engine.Restraint;
-import io.sentinelha.core.engine.RestraintFactory;
 import io.sentinelha.core.engine.RestraintKind;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
@@ -303,7 +302,7 @@ record FailoverObstacles(
   }
 
   private Finding blocked(Restraint restraint) {
-    RestraintKind kind = RestraintFactory.kindOf(restraint);
+    RestraintKind kind = restraint.kind();
     String text = "%s (%s)".formatted(duration(restraint), restraint.reason());
     if (kind == RestraintKind.LOGIN_REFUSED) {
       return FindingCode.PAUSED.warning(
@@ -341,7 +340,7 @@ record FailoverObstacles(
   }
 
   private String duration(Restraint restraint) {
-    if (!RestraintFactory.expires(restraint)) {
+    if (!restraint.expires()) {
       return "postponed while the master takes writes";
     }
     return (restraint.isProtective() ? "postponed for at most another " : "blocked for another ")

@@ -18,13 +18,18 @@ import java.util.stream.Stream;
 /** Runs every check. All findings about a group come from its {@link MasterFacts}. */
 public final class HealthChecks {
 
-  public static final Comparator<HealthVerdict> WORST_FIRST =
+  private static final Comparator<HealthVerdict> WORST_FIRST =
       Comparator.comparing(
               (HealthVerdict v) -> v.cause().map(Finding::severity).orElse(Finding.Severity.ADVICE))
           .thenComparingInt(HealthVerdict::rank)
           .thenComparing(v -> v.master().name());
 
   private HealthChecks() {}
+
+  /** Judges all masters from the engine's view alone. */
+  public static HealthReport report(SupervisorView view, long now) {
+    return report(view, view.primaries().values(), now, Observations.NONE);
+  }
 
   /** Judges these masters without the readings of a running supervisor. */
   public static HealthReport report(

@@ -37,11 +37,6 @@ public record DriftFindings(
   private static final String COPY =
       "copy the master's (if the replica is right, write --from for --to)";
 
-  /** The constructor of release 1.2.0. */
-  public DriftFindings(RemedyCommands commands, boolean isGuarded) {
-    this(commands, isGuarded, AcceptedDifferences.NONE);
-  }
-
   /**
    * A node's replies. What it refused or did not answer is empty, and differs from nothing.
    *

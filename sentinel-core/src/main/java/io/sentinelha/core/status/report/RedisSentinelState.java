@@ -8,6 +8,7 @@ import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.ProxyState;
 import io.sentinelha.core.engine.Role;
+import io.sentinelha.core.engine.StandbyView;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PeerView;
@@ -15,9 +16,9 @@ import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.forecast.ForecastFields;
 import io.sentinelha.core.forecast.RedisSentinelSelection;
-import io.sentinelha.core.status.HealthReport;
 import io.sentinelha.core.status.Observations;
 import io.sentinelha.core.status.RemedyCommands;
+import io.sentinelha.core.status.health.HealthChecks;
 import io.sentinelha.quorum.Epoch;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -67,7 +68,7 @@ public record RedisSentinelState(String id, Map<String, String> info, List<Group
             : info.getOrDefault("redis_version", "");
     long ownMillis = number(info, "server_time_usec") / 1_000;
     return StatusJson.of(
-        HealthReport.of(view, view.primaries().values(), NOW, observed),
+        HealthChecks.report(view, view.primaries().values(), NOW, observed),
         PRODUCT + " " + version,
         ownMillis > 0 ? ownMillis : wallMillis);
   }
@@ -141,7 +142,12 @@ public record RedisSentinelState(String id, Map<String, String> info, List<Group
         eligibility,
         Map.of(),
         List.of(),
-        ProxyState.NONE);
+        ProxyState.NONE,
+        Map.of(),
+        Optional.empty(),
+        StandbyView.NONE,
+        Optional.empty(),
+        Optional.empty());
   }
 
   private static NodeView node(Map<String, String> fields, List<NodeInfo> infos) {
@@ -192,7 +198,10 @@ public record RedisSentinelState(String id, Map<String, String> info, List<Group
         Optional.empty(),
         Epoch.ZERO,
         false,
-        true);
+        true,
+        false,
+        Optional.empty(),
+        Epoch.ZERO);
   }
 
   private static LinkView link(Map<String, String> fields) {

@@ -2,7 +2,6 @@ package io.sentinelha.core.sim.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.core.engine.Restraint;
 import io.sentinelha.testkit.Computes;
 import io.sentinelha.testkit.Slow;
 import java.util.List;
@@ -59,7 +58,11 @@ final class SimulationTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {Restraint.REPLICAS_RECEIVE_WRITES, "+master-isolated", "+abort-pending-failover"})
+      strings = {
+        "its replicas still receive client writes",
+        "+master-isolated",
+        "+abort-pending-failover"
+      })
   @Slow
   void randomRunsReachGrayFailures(String logged) {
     assertThat(

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.engine.machine.EngineFixture;
 import io.sentinelha.core.status.Finding;
-import io.sentinelha.core.status.HealthReport;
 import io.sentinelha.core.status.ProxyHealth;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -22,7 +21,7 @@ final class ClientLimitsTest {
         EngineFixture.MASTER, "role:master\r\nmaxclients:100\r\nconnected_clients:" + clients);
 
     assertThat(
-            HealthReport.of(engine.view(), engine.now()).inOrder().stream()
+            HealthChecks.report(engine.view(), engine.now()).inOrder().stream()
                 .map(Finding::code)
                 .filter(found -> found.endsWith("max-clients"))
                 .collect(Collectors.joining()))

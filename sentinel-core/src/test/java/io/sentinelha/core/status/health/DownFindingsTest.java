@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.machine.EngineFixture;
 import io.sentinelha.core.status.Finding;
-import io.sentinelha.core.status.HealthReport;
 import org.junit.jupiter.api.Test;
 
 /** What the findings say about a replica or a peer that is marked as down. */
@@ -22,7 +21,7 @@ final class DownFindingsTest {
   }
 
   private Finding finding(String code, String subject) {
-    return HealthReport.of(engine.view(), engine.now()).masters().get(0).findings().stream()
+    return HealthChecks.report(engine.view(), engine.now()).masters().get(0).findings().stream()
         .filter(finding -> finding.code().equals(code) && finding.subject().equals(subject))
         .findFirst()
         .orElseThrow();

@@ -118,7 +118,16 @@ public final class GroupOfThree {
   MasterFacts facts(Observations.Network network) {
     polled();
     Observations observed =
-        new Observations("", true, Map.of(), Map.of(), n -> Optional.empty(), List.of(), network);
+        new Observations(
+            "",
+            true,
+            Map.of(),
+            Map.of(),
+            n -> Optional.empty(),
+            List.of(),
+            network,
+            Map.of(),
+            false);
     return new MasterFacts(engine.view(), engine.master(), engine.now(), observed);
   }
 

@@ -57,7 +57,16 @@ final class HostNameHintsTest {
         new EngineFixture(EngineFixture.state(new Endpoint("db-0", 6379))).alone();
     engine.advance(5_000);
     Observations observed =
-        new Observations("", false, Map.of(), Map.of(), n -> Optional.empty(), List.of(), DNS_DOWN);
+        new Observations(
+            "",
+            false,
+            Map.of(),
+            Map.of(),
+            n -> Optional.empty(),
+            List.of(),
+            DNS_DOWN,
+            Map.of(),
+            false);
 
     Finding cause =
         HealthChecks.of(new MasterFacts(engine.view(), engine.master(), engine.now(), observed))

@@ -8,7 +8,6 @@ import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.machine.EngineFixture;
 import io.sentinelha.core.status.Finding;
-import io.sentinelha.core.status.HealthReport;
 import io.sentinelha.core.status.HealthVerdict;
 import io.sentinelha.quorum.Epoch;
 import java.util.List;
@@ -23,7 +22,7 @@ final class LoopbackFindingsTest {
         master,
         "role:master\r\nslave0:ip=%s,port=%s,state=online,offset=0,lag=0"
             .formatted(listed.host(), listed.port()));
-    return HealthReport.of(engine.view(), engine.now()).masters().get(0);
+    return HealthChecks.report(engine.view(), engine.now()).masters().get(0);
   }
 
   @Test

@@ -9,7 +9,6 @@ import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.core.engine.machine.EngineFixture;
 import io.sentinelha.core.status.Finding;
-import io.sentinelha.core.status.HealthReport;
 import io.sentinelha.core.status.Observations;
 import io.sentinelha.core.status.Remedy;
 import io.sentinelha.core.status.RemedyCommands;
@@ -74,7 +73,7 @@ final class LosslessFindingsTest {
         isMaster ? EngineFixture.MASTER : REPLICA,
         "role:slave\r\nmaster_host:127.0.0.1\r\nmaster_port:0");
 
-    assertThat(HealthReport.of(subject.view(), subject.now()).inOrder())
+    assertThat(HealthChecks.report(subject.view(), subject.now()).inOrder())
         .flatMap(finding -> Remedy.of(finding).commands())
         .noneMatch(command -> command.toString().contains("REPLICAOF"));
   }

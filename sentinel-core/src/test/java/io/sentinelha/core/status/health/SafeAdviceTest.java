@@ -10,7 +10,7 @@ import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.machine.EngineFixture;
 import io.sentinelha.core.status.Finding;
-import io.sentinelha.core.status.HealthReport;
+import io.sentinelha.core.status.Network;
 import io.sentinelha.core.status.Observations;
 import java.util.List;
 import java.util.Map;
@@ -99,7 +99,10 @@ final class SafeAdviceTest {
             Map.of(MASTER, "NOPERM no permission for 'publish'"),
             Map.of(),
             name -> Optional.empty(),
-            List.of());
+            List.of(),
+            Network.UNKNOWN,
+            Map.of(),
+            false);
 
     Finding cause = cause(new MasterFacts(group.view(), group.master(), group.now(), observed));
 
@@ -180,7 +183,7 @@ final class SafeAdviceTest {
     GroupOfThree group = new GroupOfThree("guarded").set("write-safety", "lossless");
     MasterFacts facts = group.with(FIRST, unsynced).with(SECOND, unsynced).facts();
 
-    assertThat(HealthReport.of(facts.view(), facts.now()).inOrder())
+    assertThat(HealthChecks.report(facts.view(), facts.now()).inOrder())
         .extracting(Finding::text)
         .anyMatch(text -> text.startsWith("a failover would wait for a server that has every"));
   }

@@ -6,7 +6,6 @@ import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.machine.EngineFixture;
 import io.sentinelha.core.status.Finding;
 import io.sentinelha.core.status.FindingCode;
-import io.sentinelha.core.status.HealthReport;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -16,7 +15,7 @@ final class VanishedGroupTest {
 
   private List<Finding> findingsAfter(long minutes) {
     engine.advance(minutes * 60_000);
-    return HealthReport.of(engine.view(), engine.now()).masters().get(0).findings();
+    return HealthChecks.report(engine.view(), engine.now()).masters().get(0).findings();
   }
 
   @Test

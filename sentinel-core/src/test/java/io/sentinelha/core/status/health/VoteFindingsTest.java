@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.LinkView;
+import io.sentinelha.core.engine.ProxyState;
+import io.sentinelha.core.engine.StandbyView;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.PeerView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
@@ -12,7 +14,6 @@ import io.sentinelha.core.engine.machine.EngineFixture;
 import io.sentinelha.core.forecast.ForecastFields;
 import io.sentinelha.core.forecast.WhatIf;
 import io.sentinelha.core.status.Finding;
-import io.sentinelha.core.status.HealthReport;
 import io.sentinelha.core.status.HealthVerdict;
 import io.sentinelha.quorum.Epoch;
 import java.util.ArrayList;
@@ -57,7 +58,10 @@ final class VoteFindingsTest {
               Optional.empty(),
               Epoch.ZERO,
               false,
-              false));
+              false,
+              false,
+              Optional.empty(),
+              Epoch.ZERO));
       abstains.put(at, state.matches("tilt|unsaved"));
       if (state.equals("tilt")) {
         inTilt.add(at);
@@ -80,7 +84,16 @@ final class VoteFindingsTest {
             peers,
             Optional.empty(),
             Optional.empty(),
-            List.of());
+            List.of(),
+            Map.of(),
+            Map.of(),
+            List.of(),
+            ProxyState.NONE,
+            Map.of(),
+            Optional.empty(),
+            StandbyView.NONE,
+            Optional.empty(),
+            Optional.empty());
     SupervisorView own = engine.view();
     return new SupervisorView(
             own.myId(),
@@ -97,7 +110,7 @@ final class VoteFindingsTest {
   }
 
   private HealthVerdict verdict(SupervisorView view) {
-    return HealthReport.of(view, engine.now()).masters().get(0);
+    return HealthChecks.report(view, engine.now()).masters().get(0);
   }
 
   @ParameterizedTest

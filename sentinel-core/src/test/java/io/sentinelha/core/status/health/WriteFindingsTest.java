@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.engine.machine.EngineFixture;
 import io.sentinelha.core.status.Finding;
-import io.sentinelha.core.status.HealthReport;
 import io.sentinelha.core.status.HealthVerdict;
 import io.sentinelha.core.status.Observations;
 import io.sentinelha.core.whatif.Confirmations;
@@ -62,7 +61,7 @@ final class WriteFindingsTest {
     EngineFixture engine = group.engine;
 
     HealthVerdict verdict =
-        HealthReport.of(engine.view(), List.of(engine.master()), engine.now(), observed)
+        HealthChecks.report(engine.view(), List.of(engine.master()), engine.now(), observed)
             .masters()
             .getFirst();
 
@@ -82,6 +81,6 @@ final class WriteFindingsTest {
     EngineFixture engine = EngineFixture.fresh();
     engine.connect(EngineFixture.MASTER);
     engine.answerInfo(EngineFixture.MASTER, ("role:master " + fields).replace(" ", "\r\n"));
-    return HealthReport.of(engine.view(), engine.now()).masters().get(0);
+    return HealthChecks.report(engine.view(), engine.now()).masters().get(0);
   }
 }

@@ -2,6 +2,7 @@ package io.sentinelha.core.status.nodeconfig;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.core.engine.AcceptedDifferences;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.info.NodeFacts;
 import io.sentinelha.core.status.Precheck;
@@ -22,7 +23,7 @@ final class EarlyFullSyncTest {
   private static final String NO_DELAY = "repl-diskless-sync-delay=0";
 
   private final DriftFindings checks =
-      new DriftFindings(new GroupOfThree("none").commands(), false);
+      new DriftFindings(new GroupOfThree("none").commands(), false, AcceptedDifferences.NONE);
 
   /** A server with the defaults of Redis 7, apart from these changes. */
   private static NodeReplies node(Endpoint at, boolean isPromotable, String info, String changes) {

@@ -2,6 +2,7 @@ package io.sentinelha.core.status.nodeconfig;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.core.engine.AcceptedDifferences;
 import io.sentinelha.core.info.NodeFacts;
 import io.sentinelha.core.status.Precheck;
 import io.sentinelha.core.status.health.GroupOfThree;
@@ -25,7 +26,7 @@ final class LongSyncTimeoutTest {
     var master =
         new NodeReplies(
             GroupOfThree.MASTER, true, new NodeSettings(settings, NodeFacts.parse("")), List.of());
-    return new DriftFindings(new GroupOfThree("none").commands(), false)
+    return new DriftFindings(new GroupOfThree("none").commands(), false, AcceptedDifferences.NONE)
         .precheck(master, List.of());
   }
 

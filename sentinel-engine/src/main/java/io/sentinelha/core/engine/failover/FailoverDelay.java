@@ -1,7 +1,6 @@
 package io.sentinelha.core.engine.failover;
 
 import io.sentinelha.core.engine.Restraint;
-import io.sentinelha.core.engine.RestraintFactory;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.WaitReason;
@@ -22,7 +21,7 @@ public record FailoverDelay(EngineContext ctx, MonitoredMaster master) {
     }
     long deadline = master.outage().delayedSince() + limit;
     return reason()
-        .map(why -> why.until(why.expires() ? deadline : RestraintFactory.NO_DEADLINE))
+        .map(why -> why.until(why.expires() ? deadline : Restraint.NO_DEADLINE))
         .filter(wait -> ctx.now < wait.until());
   }
 

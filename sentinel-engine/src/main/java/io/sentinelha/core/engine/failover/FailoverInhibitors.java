@@ -2,7 +2,6 @@ package io.sentinelha.core.engine.failover;
 
 import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.Restraint;
-import io.sentinelha.core.engine.RestraintFactory;
 import io.sentinelha.core.engine.RestraintKind;
 import io.sentinelha.core.engine.TextValidator;
 import io.sentinelha.core.engine.context.EngineContext;
@@ -24,13 +23,13 @@ public record FailoverInhibitors(EngineContext ctx, MonitoredMaster master) {
     if (master.pause.isActive(ctx.now)) {
       String why = master.pause.reason();
       return Optional.of(
-          RestraintFactory.create(
+          new Restraint(
               RestraintKind.PAUSE,
               isCooling ? Math.max(cooldownEnd, master.pause.until()) : master.pause.until(),
               why.isEmpty() ? "" : ": " + why));
     }
     return isCooling
-        ? Optional.of(RestraintFactory.create(RestraintKind.COOLDOWN, cooldownEnd, ""))
+        ? Optional.of(new Restraint(RestraintKind.COOLDOWN, cooldownEnd, ""))
         : afterResume().or(() -> new FailoverDelay(ctx, master).restraint());
   }
 
@@ -58,7 +57,7 @@ public record FailoverInhibitors(EngineContext ctx, MonitoredMaster master) {
   /** The remaining time and the reason, for an event payload. */
   String details(Restraint restraint) {
     return " for "
-        + RestraintFactory.millisLeft(restraint, ctx.now)
+        + restraint.millisLeft(ctx.now)
         + " ms reason="
         + TextValidator.quoted(restraint.reason());
   }
@@ -69,7 +68,7 @@ public record FailoverInhibitors(EngineContext ctx, MonitoredMaster master) {
    */
   private Optional<Restraint> afterResume() {
     return master.isDown() && mayNotHaveReconnected()
-        ? Optional.of(RestraintFactory.create(RestraintKind.JUST_RESUMED, reconnectedBy(), ""))
+        ? Optional.of(new Restraint(RestraintKind.JUST_RESUMED, reconnectedBy(), ""))
         : Optional.empty();
   }
 

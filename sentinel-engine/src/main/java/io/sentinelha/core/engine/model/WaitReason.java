@@ -1,7 +1,6 @@
 package io.sentinelha.core.engine.model;
 
 import io.sentinelha.core.engine.Restraint;
-import io.sentinelha.core.engine.RestraintFactory;
 import io.sentinelha.core.engine.RestraintKind;
 
 /**
@@ -25,6 +24,6 @@ public record WaitReason(RestraintKind kind, String details, boolean expires) {
   }
 
   public Restraint until(long deadline) {
-    return RestraintFactory.create(kind, deadline, details);
+    return new Restraint(kind, deadline, details);
   }
 }

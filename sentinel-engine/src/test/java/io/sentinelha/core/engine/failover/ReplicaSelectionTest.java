@@ -151,7 +151,9 @@ final class ReplicaSelectionTest {
           false,
           KeyStats.UNKNOWN,
           List.of(),
-          Map.of());
+          Map.of(),
+          List.of(),
+          false);
     }
   }
 
