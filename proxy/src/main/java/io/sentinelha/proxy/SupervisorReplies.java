@@ -65,7 +65,7 @@ final class SupervisorReplies {
     return new SupervisorReport(pair(address), number(master, "config-epoch"), 0, 0, zones);
   }
 
-  /** From the reply to SENTINEL PROXY REPORT; empty for a supervisor of an earlier release. */
+  /** From the reply to SENTINEL PROXY REPORT; empty if it has no such field. */
   static Optional<RuleAnswer> rule(RespValue reply) {
     return find(reply, "confirmation")
         .map(answer -> {

@@ -171,11 +171,11 @@ final class SupervisorWatcher implements AdminConnection.Listener {
       long askedAt = resources.nowMillis();
       call(report, reply -> onReport(reply, askedAt));
     } else {
-      askWithoutRegistering(Optional.of(Kind.OLDER));
+      askWithoutRegistering(Optional.of(Kind.NO_REPLICA_SET));
     }
   }
 
-  /** It precedes the registration, which is thus never without it. Earlier releases refuse it. */
+  /** It precedes the registration, which is thus never without it. */
   private void reportAhead(String subject, List<String> arguments) {
     List<String> report =
         new ArrayList<>(List.of("SENTINEL", "PROXY", subject, name, resources.id));
@@ -191,13 +191,15 @@ final class SupervisorWatcher implements AdminConnection.Listener {
       // An unknown subcommand stays unknown; any other refusal is tried again.
       registers = !text(reply).matches("(?is)ERR unknown .*");
       askWithoutRegistering(
-          Optional.of(registers ? Kind.REFUSED : Kind.OLDER)
+          Optional.of(registers ? Kind.REFUSED : Kind.NO_REPLICA_SET)
               .filter(any -> !text(reply).startsWith("TRYAGAIN")));
     } else {
       service.link.ifPresent(link -> link.onBriefing(address, SupervisorReplies.briefing(reply)));
       deliver(
           () -> SupervisorReplies.report(reply).agedBy(resources.nowMillis() - askedAt),
-          () -> SupervisorReplies.rule(reply).or(() -> Optional.of(withoutRule(Kind.OLDER))));
+          () ->
+              SupervisorReplies.rule(reply)
+                  .or(() -> Optional.of(withoutRule(Kind.NO_REPLICA_SET))));
     }
   }
 

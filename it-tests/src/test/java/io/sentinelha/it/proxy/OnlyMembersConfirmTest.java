@@ -53,7 +53,7 @@ final class OnlyMembersConfirmTest {
   }
 
   @Test
-  void olderSupervisorsCompleteAMajorityButGiveNoRuleByThemselves() throws Exception {
+  void redisSentinelsCompleteAMajorityButGiveNoRuleByThemselves() throws Exception {
     start(List.of(Product.SUPERVISOR, Product.REDIS_SENTINEL, Product.REDIS_SENTINEL));
     theForeignReplicaConfirmsNothing();
 

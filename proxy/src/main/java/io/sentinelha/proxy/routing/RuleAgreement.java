@@ -61,7 +61,7 @@ public final class RuleAgreement {
     received.put(from, new Received(ticket, answer, report));
     switch (answer.kind()) {
       case RULE, MALFORMED -> withRule.add(answer.supervisor());
-      case NO_RULE, OLDER -> withRule.remove(answer.supervisor());
+      case NO_RULE, NO_REPLICA_SET -> withRule.remove(answer.supervisor());
       case REFUSED -> {}
     }
     List<Received> answers = onePerSupervisor();
@@ -138,7 +138,7 @@ public final class RuleAgreement {
    */
   private boolean lacksRule(RuleAnswer answer) {
     return switch (answer.kind()) {
-      case NO_RULE, OLDER -> true;
+      case NO_RULE, NO_REPLICA_SET -> true;
       case REFUSED -> withRule.isEmpty();
       case RULE, MALFORMED -> false;
     };
@@ -158,11 +158,12 @@ public final class RuleAgreement {
   }
 
   /**
-   * An older supervisor does not say whether the group is lossless, so it has a rule only beside a
-   * newer one. It also omits replicas with replica-announced no, which may leave too few.
+   * A redis-sentinel does not say whether the group is lossless, so it has a rule only beside a
+   * supervisor that does. It also omits replicas with replica-announced no, which may leave too
+   * few.
    */
   private static Optional<AliasedRule> ruleOf(Received one, List<Received> all) {
-    if (one.answer.kind() != Kind.OLDER) {
+    if (one.answer.kind() != Kind.NO_REPLICA_SET) {
       return one.answer.rule();
     }
     List<String> servers =
@@ -171,7 +172,7 @@ public final class RuleAgreement {
             .toList();
     return all.stream()
         .flatMap(each -> each.answer.rule().stream())
-        .map(newer -> newer.rule().set().confirmations())
+        .map(given -> given.rule().set().confirmations())
         .max(Comparator.naturalOrder())
         .filter(k -> servers.size() > k)
         .map(k -> ConfirmationRule.of(Optional.empty(), new ServerSet(servers, k)))

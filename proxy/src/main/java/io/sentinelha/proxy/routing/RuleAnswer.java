@@ -16,8 +16,8 @@ public record RuleAnswer(
   public enum Kind {
     RULE(""),
     NO_RULE("the supervisors do not run the group as a lossless group of Redis or Valkey"),
-    /** It keeps no replica set, so the servers that it lists stand in for its rule. */
-    OLDER("the supervisors are of release 1.4.0 or earlier"),
+    /** A redis-sentinel, for example. The servers that it lists stand in for its rule. */
+    NO_REPLICA_SET("the supervisors keep no replica set"),
     REFUSED("the supervisors refuse its SENTINEL PROXY REPORT"),
     /** It has a rule that this proxy cannot read. */
     MALFORMED("");

@@ -121,10 +121,10 @@ final class RuleAgreementTest {
   }
 
   @Test
-  void olderSupervisorsCountWithTheirServersOnlyBesideANewerOne() {
-    give("s1", 1, RuleAnswer.without("s1", 3, Kind.OLDER), "m:1", "a:1", "b:1");
-    give("s2", 1, RuleAnswer.without("s2", 3, Kind.OLDER), "m:1", "a:1", "b:1");
-    assertThat(on(2)).isEqualTo(new AnyReplica(Kind.OLDER.consequence));
+  void redisSentinelsCountWithTheirServersOnlyBesideANewerOne() {
+    give("s1", 1, RuleAnswer.without("s1", 3, Kind.NO_REPLICA_SET), "m:1", "a:1", "b:1");
+    give("s2", 1, RuleAnswer.without("s2", 3, Kind.NO_REPLICA_SET), "m:1", "a:1", "b:1");
+    assertThat(on(2)).isEqualTo(new AnyReplica(Kind.NO_REPLICA_SET.consequence));
 
     agreement.onLost(at("s2"));
     answer("s3", 1, ALL);

@@ -22,7 +22,7 @@ public record Generations(Generations.Saved saved, GroupRole role) {
   /** The field in which a link passes on the other site's. */
   public static final String REPORTED = "source-generation";
 
-  /** The site got its role under release 1.3.0, or its supervisor has lost its state since. */
+  /** The site's saved role has no generation, or its supervisor has lost its state since. */
   private static final long UNKNOWN = -1;
 
   /**

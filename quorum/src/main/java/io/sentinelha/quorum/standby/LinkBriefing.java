@@ -6,12 +6,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What a supervisor tells a link besides the role. Release 1.3.0 sends none of it.
+ * What a supervisor tells a link besides the role.
  *
  * @param databases how many every data node has; {@link Long#MAX_VALUE} if unknown
  * @param followed the {@link SourceFacts#identity} of the source from which the head last
  *     replicated in this role; empty if unknown
- * @param nodes the running data nodes whose INFO it has; absent up to release 1.4.0
+ * @param nodes the running data nodes whose INFO it has; absent if the group has no standby-link
  */
 public record LinkBriefing(
     CopyRecord copy, long databases, String followed, Optional<List<SnapshotReceiver>> nodes) {

@@ -27,7 +27,7 @@ public record LinkHealth(
         "link-wrong-source", isWrongSource ? "1" : "0");
   }
 
-  /** The inverse of {@link #fields}; empty for a link of release 1.3.0. */
+  /** The inverse of {@link #fields}; empty if no link has reported. */
   public static Optional<LinkHealth> of(Map<String, String> fields) {
     return CopyRecord.parse(fields.getOrDefault("link-copy", ""))
         .map(copy ->

@@ -38,7 +38,7 @@ public record LinkPermit(GroupRole role, List<StandbyData> reports, List<Standby
             memories));
   }
 
-  /** Empty if the group had nothing to lose, or a command of release 1.3.0 gave it its role. */
+  /** Empty if the group had nothing to lose, or its saved role has no consent. */
   Optional<DiscardConsent> consent() {
     return memories.stream()
         .flatMap(each -> each.consent().stream())

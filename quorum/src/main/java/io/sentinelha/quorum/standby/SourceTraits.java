@@ -38,7 +38,7 @@ public record SourceTraits(
     return fields;
   }
 
-  /** The inverse of {@link #fields}; empty if the proxy or the supervisor runs release 1.3.0. */
+  /** The inverse of {@link #fields}; empty until a link has reported them. */
   public static Optional<SourceTraits> of(Map<String, String> fields) {
     return Optional.ofNullable(fields.get("source-open"))
         .map(open ->

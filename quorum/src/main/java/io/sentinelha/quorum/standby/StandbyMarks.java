@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A {@link StandbyMemory} as state files and messages have had it since release 1.4.0. */
+/** A {@link StandbyMemory} as state files and messages have it. */
 public final class StandbyMarks {
 
   private static final String OWN_GENERATION = "generation_own";

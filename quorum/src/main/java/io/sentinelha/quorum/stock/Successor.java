@@ -37,9 +37,7 @@ public record Successor(Facts facts) {
     return Optional.empty();
   }
 
-  /**
-   * No proof needs them, but a client's own WAIT or a proxy of release 1.4.0 may have counted them.
-   */
+  /** No proof needs them, but a client's own WAIT may have counted them. */
   private long uncoveredOutsiders(Server server) {
     return facts.fenced().stream()
         .filter(other -> !set().contains(other.address()) && other.position().isPresent())

@@ -67,7 +67,7 @@ final class LosslessLine {
         .map(ReportedFinding::subject)
         .sorted()
         .forEach(unverified::add);
-    // A Redis Sentinel or an earlier release could lead a failover by other rules.
+    // A Redis Sentinel could lead a failover by other rules.
     if (verdicts.size() < verdicts.get(0).voters()) {
       unverified.add("the supervisors that gave no verdict");
     }

@@ -41,7 +41,7 @@ record Follow(ModeClient group, Options options, MoveSurvey survey, Consumer<Str
     if (status.role() == Kind.PRIMARY && seen.filter(SourceFacts::isReplica).isPresent()) {
       throw new CommandFailedException("nothing was changed: " + seen.get().problem());
     }
-    boolean changesRole = options.discards() || !status.role().isStandby();
+    boolean changesRole = options.discards() || !status.role().followsSource();
     if (changesRole || options.dryRun()) {
       survey.refuseLastingProblem(surveyed);
     }
@@ -66,7 +66,7 @@ record Follow(ModeClient group, Options options, MoveSurvey survey, Consumer<Str
       FormerRole former = FormerRole.of(group, status);
       loss.ifPresent(any -> shown.limitDiscard(supervisors));
       ModeStatus seeding = group.change(status, Kind.SEEDING);
-      if (!seeding.role().isStandby()) {
+      if (!seeding.role().followsSource()) {
         throw new CommandFailedException("another command has changed the role meanwhile");
       }
       undo = () -> former.restore(seeding);
@@ -98,14 +98,14 @@ record Follow(ModeClient group, Options options, MoveSurvey survey, Consumer<Str
   /** Fails unless the group can follow; returns what that would destroy. */
   private Optional<String> check(ModeStatus status, ShownSource shown) {
     SourceFacts source = shown.facts();
-    if (source.isStopped() && !status.role().isStandby()) {
+    if (source.isStopped() && !status.role().followsSource()) {
       throw new CommandFailedException(
           "nothing was changed: a switchover has stopped the source %s, so this group probably has the newer data. To go back, run this command at the source instead"
               .formatted(source.address()));
     }
     try (Nodes nodes = Nodes.of(group.supervisor(), group.name())) {
       FollowChecks.require(nodes, source);
-      if (!options.isForced() && !status.role().isStandby()) {
+      if (!options.isForced() && !status.role().followsSource()) {
         nodes.all().stream()
             .filter(node -> node == nodes.master() || node.info().priority().orElse(1) != 0)
             .forEach(this::requireReadOnly);
@@ -145,7 +145,7 @@ record Follow(ModeClient group, Options options, MoveSurvey survey, Consumer<Str
   }
 
   private String howToKeep(ModeStatus status) {
-    return status.role().isStandby()
+    return status.role().followsSource()
         ? " To keep this group's data, run 'sentinel standby promote %s'.".formatted(group.name())
         : "";
   }

@@ -57,7 +57,7 @@ record ModeStatus(
         .filter(source -> !source.isReplica() && !source.isStopped());
   }
 
-  /** Empty for a supervisor of release 1.3.0. */
+  /** Empty if it cannot be read. */
   Optional<StandbyMemory> memory() {
     return Optional.ofNullable(fields.get("marks")).flatMap(StandbyMarks::parse);
   }

@@ -59,7 +59,7 @@ record MoveSurvey(ModeClient group, Optional<Path> profile, Consumer<String> war
         warnings(traits.get()).forEach(warn);
       } else {
         warn.accept(
-            "not checked: the source's commands, databases and buffers. That needs proxies and supervisors of this release");
+            "not checked: the source's commands, databases and buffers. No link has reported them");
       }
       boolean mayLogIn = profile.isPresent() || traits.map(SourceTraits::isOpen).orElse(true);
       Optional<List<ConfigCopy>> copies =

@@ -67,7 +67,7 @@ final class PromoteCommand extends ClientCommand {
                 copies.conflict().isEmpty() ? "" : "With --force, " + copies.conflict())
             .filter(text -> !text.isEmpty())
             .collect(Collectors.joining(". "));
-    if (status.role().isStandby()) {
+    if (status.role().followsSource()) {
       AffectedClients.of(group).byPromotion().ifPresent(this::warn);
     }
     if (dryRun) {
@@ -150,7 +150,7 @@ final class PromoteCommand extends ClientCommand {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("master", master.get());
     fields.put("formerRole", before.role().wireName());
-    if (before.role().isStandby() && before.completeMillis() >= 0) {
+    if (before.role().followsSource() && before.completeMillis() >= 0) {
       fields.put("completeMillisAgo", before.completeMillis());
     }
     fields.put("dryRun", dryRun);

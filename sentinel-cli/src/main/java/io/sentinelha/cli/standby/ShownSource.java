@@ -60,8 +60,8 @@ record ShownSource(ModeClient group, ModeStatus status) {
   /** Has the supervisors save that no other data than this may replace the group's. */
   void limitDiscard(List<SupervisorClient> supervisors) {
     Optional<DiscardConsent> consent = DiscardConsent.to(status.fields(), status.epoch());
-    for (SupervisorClient each : supervisors) {
-      if (consent.isPresent() && group.statusAt(each).memory().isPresent()) {
+    if (consent.isPresent()) {
+      for (SupervisorClient each : supervisors) {
         each.request("STANDBY", "CONSENT", group.name(), StandbyMarks.format(consent.get()));
       }
     }

@@ -26,17 +26,6 @@ record SkippedCommands(ModeClient group) {
     if (!obstacle.isEmpty()) {
       throw new CommandFailedException("nothing was changed: " + obstacle);
     }
-    if (status.role() != Kind.STANDBY) {
-      return;
-    }
-    try (Nodes nodes = Nodes.of(group.supervisor(), group.name())) {
-      if ((isSaved(status) || !counting(nodes).isEmpty())
-          && group.all().stream()
-              .anyMatch(each -> LinkHealth.of(group.statusAt(each).fields()).isEmpty())) {
-        throw new CommandFailedException(
-            "nothing was changed: a node has skipped a command, and release 1.3.0 cannot force the full sync that repairs that. Upgrade this group's supervisors and proxies first");
-      }
-    }
   }
 
   /**

@@ -186,7 +186,7 @@ final class Source implements AutoCloseable {
     ModeClient group = supervised.get();
     // A new record also supersedes a stop that an interrupted command has only begun.
     ModeStatus status = group.settled();
-    boolean isDone = status.role().isStandby();
+    boolean isDone = status.role().followsSource();
     while (!isDone) {
       status = group.change(status, Kind.PRIMARY);
       isDone = status.role() != Kind.STOPPED;

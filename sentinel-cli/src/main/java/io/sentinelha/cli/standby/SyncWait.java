@@ -60,7 +60,7 @@ record SyncWait(ModeClient group) {
   }
 
   private Optional<String> obstacle(ModeStatus status, long seconds) {
-    if (!status.role().isStandby()) {
+    if (!status.role().followsSource()) {
       throw new CommandFailedException("another command has changed the role meanwhile");
     }
     long rounded = seconds - seconds % REMINDER_SECONDS;

@@ -63,7 +63,8 @@ record TakeOver(ModeClient group, Nodes own, Source source, SourceFiles files) {
   /** Lets the source write again; returns false and changes nothing if the group was promoted. */
   static boolean abort(ModeClient group, Source source, SourceFiles files) {
     ModeStatus status = group.settled();
-    if (!status.role().isStandby() || !group.change(status, status.role()).role().isStandby()) {
+    if (!status.role().followsSource()
+        || !group.change(status, status.role()).role().followsSource()) {
       return false;
     }
     group.hold(HOLD); // The election has ended the hold, and the source still refuses writes.

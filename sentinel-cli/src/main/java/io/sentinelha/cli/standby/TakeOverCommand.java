@@ -109,7 +109,7 @@ final class TakeOverCommand extends ClientCommand {
           "done",
           group.name() + " is a primary already; its master is " + group.awaitMaster() + ".");
     }
-    if (!status.role().isStandby()) {
+    if (!status.role().followsSource()) {
       throw notAStandby(group.name(), status);
     }
     SourceFacts facts = group.link().source();

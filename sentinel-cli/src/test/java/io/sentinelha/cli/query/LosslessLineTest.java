@@ -57,7 +57,7 @@ final class LosslessLineTest {
   }
 
   @Test
-  void anEarlierReleaseVerifiesNothing() {
+  void aSupervisorWithoutAVerdictVerifiesNothing() {
     assertThat(lineWith(report("lossless", "", "one-host", "")))
         .endsWith("unverified: A, the supervisors that gave no verdict");
   }

@@ -1,7 +1,6 @@
 package io.sentinelha.core.command;
 
 import io.sentinelha.core.engine.Endpoint;
-import io.sentinelha.core.engine.StandbyDetails;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
@@ -15,7 +14,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -24,11 +22,7 @@ import java.util.function.Supplier;
  *
  * @param clock the clock of the view's timestamps, in milliseconds
  */
-record InspectionCommands(
-    Supplier<SupervisorView> view,
-    Function<String, StandbyDetails> standbys,
-    LongSupplier clock,
-    ProcessAccess host) {
+record InspectionCommands(Supplier<SupervisorView> view, LongSupplier clock, ProcessAccess host) {
 
   static final CommandError NO_SUCH_MASTER = CommandError.of("ERR No such master with that name");
   private static final int NAME = 2;
@@ -95,7 +89,7 @@ record InspectionCommands(
     if (master.settings().standbyLink().isEmpty()) {
       return Map.of();
     }
-    return standbys.apply(master.name()).published(master.standby());
+    return master.standby().published();
   }
 
   void replicas(CommandCall call) {

@@ -1,10 +1,8 @@
 package io.sentinelha.core.command;
 
 import io.sentinelha.core.engine.Event;
-import io.sentinelha.core.engine.ProxyPlan;
 import io.sentinelha.core.engine.ProxyProgress;
 import io.sentinelha.core.engine.ProxyState;
-import io.sentinelha.core.engine.StandbyDetails;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
@@ -27,18 +25,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /** Handles SENTINEL PROXY, with which proxies register and learn where the master is. */
 record ProxyCommands(
-    Supplier<SupervisorView> view,
-    Function<String, StandbyDetails> standbys,
-    LongSupplier clock,
-    EngineGateway engine,
-    Overview overview) {
+    Supplier<SupervisorView> view, LongSupplier clock, EngineGateway engine, Overview overview) {
+
   private static final Pattern TOKEN = Pattern.compile("[!-~]{1,300}");
   private static final Pattern ZONE = Pattern.compile("\\P{Cntrl}{0,300}");
   private static final Pattern TEXT = Pattern.compile("\\P{Cntrl}{0,2000}");
@@ -141,18 +135,18 @@ record ProxyCommands(
   private void writeInstructions(ReplyBuffer reply, SupervisorView supervisor, PrimaryView master) {
     boolean hasRole = !master.standby().record().equals(RoleRecord.NONE);
     boolean hasLink = master.settings().standbyLink().isPresent();
-    ProxyPlan plan = overview.proxyPlan(master.name());
-    boolean hasPlan = !plan.equals(ProxyPlan.NONE);
+    boolean hasPlan =
+        master.proxies().target().isPresent() || master.proxies().holdsOnlyPublishers();
     reply.map((hasRole ? 9 : 7) + (hasLink ? 1 : 0) + (hasPlan ? 2 : 0));
     if (hasPlan) {
-      writePlan(reply, plan, master.proxies());
+      writePlan(reply, master.proxies());
     }
     if (hasLink) {
       writeBriefing(reply.bulk("link"), master);
     }
     if (hasRole) {
       reply.bulk("role").bulk(master.standby().reportAt(clock.getAsLong()).toString());
-      reply.bulk("marks").bulk(StandbyMarks.format(standbys.apply(master.name()).memory()));
+      reply.bulk("marks").bulk(StandbyMarks.format(master.standby().memory()));
     }
     reply.bulk("ip").bulk(master.address().host());
     reply.bulk("port").bulk(Integer.toString(master.address().port()));
@@ -168,7 +162,10 @@ record ProxyCommands(
     writeRule(reply.bulk("confirmation"), supervisor, master);
   }
 
-  /** It is never left out, because a proxy recognizes an earlier release by its absence. */
+  /**
+   * It is never left out, because a proxy takes a supervisor without it for one that keeps no
+   * replica set.
+   */
   private static void writeRule(ReplyBuffer reply, SupervisorView supervisor, PrimaryView master) {
     reply.map(4);
     reply.bulk("id").bulk(supervisor.myId());
@@ -177,10 +174,11 @@ record ProxyCommands(
     reply.bulk("rule").bulk(master.proxies().rule().map(AliasedRule::toString).orElse(""));
   }
 
-  private static void writePlan(ReplyBuffer reply, ProxyPlan plan, ProxyState state) {
-    reply.bulk("hold-scope").bulk(plan.admitsWritesIn(state) ? "publishers" : "all");
-    reply.bulk("prepare").array(plan.target().isPresent() ? 3 : 0);
-    plan.target()
+  private static void writePlan(ReplyBuffer reply, ProxyState state) {
+    reply.bulk("hold-scope").bulk(state.holdsOnlyPublishers() ? "publishers" : "all");
+    reply.bulk("prepare").array(state.target().isPresent() ? 3 : 0);
+    state
+        .target()
         .ifPresent(target ->
             reply
                 .bulk(target.address().host())
@@ -189,7 +187,6 @@ record ProxyCommands(
   }
 
   private void writeBriefing(ReplyBuffer reply, PrimaryView master) {
-    StandbyDetails details = standbys.apply(master.name());
     long databases = overview.databases(master).orElse(Long.MAX_VALUE);
     List<SnapshotReceiver> nodes =
         master
@@ -199,7 +196,10 @@ record ProxyCommands(
             .toList();
     Map<String, String> fields =
         new LinkBriefing(
-                details.memory().copy(), databases, details.followedSource(), Optional.of(nodes))
+                master.standby().memory().copy(),
+                databases,
+                master.standby().followedSource(),
+                Optional.of(nodes))
             .fields();
     reply.array(2L * fields.size());
     fields.forEach((name, value) -> reply.bulk(name).bulk(value));

@@ -1,6 +1,5 @@
 package io.sentinelha.core.command;
 
-import io.sentinelha.core.engine.StandbyDetails;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.membership.Membership;
 import io.sentinelha.core.status.Overview;
@@ -13,7 +12,6 @@ import java.util.HashSet;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -32,8 +30,7 @@ public record SentinelCommands(
     Supplier<Optional<Membership>> membership) {
 
   void register(CommandRegistry registry) {
-    Function<String, StandbyDetails> standbys = name -> overview.standby(name);
-    InspectionCommands inspection = new InspectionCommands(view, standbys, clock, host);
+    InspectionCommands inspection = new InspectionCommands(view, clock, host);
     DiagnosticCommands diagnostics = new DiagnosticCommands(overview);
     ManagementCommands management = new ManagementCommands(view, engine, host);
     NodeCommands nodes = new NodeCommands(overview, engine, clock);
@@ -72,8 +69,8 @@ public record SentinelCommands(
         .on("sentinel|removals", removals::forwarded)
         .on("sentinel|summary", management::summary)
         .on("sentinel|copies", management::copies)
-        .on("sentinel|proxy", new ProxyCommands(view, standbys, clock, engine, overview)::handle)
-        .on("sentinel|standby", new StandbyCommands(management, standbys, clock)::handle)
+        .on("sentinel|proxy", new ProxyCommands(view, clock, engine, overview)::handle)
+        .on("sentinel|standby", new StandbyCommands(management, clock)::handle)
         .on("sentinel|set", management::set)
         .on("sentinel|reset", management::reset)
         .on("sentinel|failover", management::failover)

@@ -4,7 +4,6 @@ import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.MemoryUse;
 import io.sentinelha.core.engine.PromotedData;
-import io.sentinelha.core.engine.StandbyDetails;
 import io.sentinelha.core.engine.StandbyView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.core.whatif.NodeMemory;
@@ -19,13 +18,11 @@ import io.sentinelha.resp.server.CommandCall;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /** Handles SENTINEL STANDBY, on which the commands of {@code sentinel standby} are built. */
-record StandbyCommands(
-    ManagementCommands management, Function<String, StandbyDetails> standbys, LongSupplier clock) {
+record StandbyCommands(ManagementCommands management, LongSupplier clock) {
 
   private static final long LONGEST_HOLD_MILLIS = 60_000;
   private static final CommandError USAGE =
@@ -78,18 +75,17 @@ record StandbyCommands(
     fields.put("head", master.address().toString());
     fields.put("head-link", standby.feed().map(feed -> feed.isUp() ? "up" : "down").orElse("none"));
     long now = clock.getAsLong();
-    StandbyDetails details = standbys.apply(master.name());
-    PromotedData data = details.promoted();
+    PromotedData data = standby.promoted();
     long age = standby.completeAt().filter(any -> data.isDated()).map(at -> now - at).orElse(-1L);
     fields.put("complete-ms", Long.toString(age));
     fields.put("promotion-keys", Long.toString(data.keys()));
     fields.put("most-keys", Long.toString(data.mostKeys()));
     fields.put("evicted-bytes", Long.toString(evictedBytes(master)));
     fields.put("lacking-bytes", Long.toString(lackingBytes(master)));
-    fields.putAll(details.promotion().fields());
-    fields.put("marks", StandbyMarks.format(details.memory()));
+    fields.putAll(standby.promotion().fields());
+    fields.put("marks", StandbyMarks.format(standby.memory()));
     standby.link().ifPresent(link -> fields.putAll(link.fields()));
-    details.report(standby).forEach(fields::putIfAbsent);
+    standby.report().forEach(fields::putIfAbsent);
     return fields;
   }
 

@@ -116,9 +116,7 @@ final class EngineLoop {
     this.performer = performer;
     this.ioBarrier = ioBarrier;
     this.onFatal = onFatal;
-    this.published =
-        new TimedView(
-            engine.view(), engine.standbyDetails(), engine.proxyPlans(), clock.getAsLong());
+    this.published = new TimedView(engine.view(), clock.getAsLong());
     this.thread = new Thread(this::run, "engine");
   }
 
@@ -281,7 +279,7 @@ final class EngineLoop {
     isViewAwaited = false;
     hasUnpublishedSave = false;
     long at = clock.getAsLong();
-    published = new TimedView(engine.view(), engine.standbyDetails(), engine.proxyPlans(), at);
+    published = new TimedView(engine.view(), at);
     // With many masters, building views at the full rate would dominate the work.
     long cost = System.nanoTime() - start;
     long rest =

@@ -3,8 +3,6 @@ package io.sentinelha.core.runtime;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
-import io.sentinelha.core.engine.ProxyPlan;
-import io.sentinelha.core.engine.StandbyDetails;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
@@ -150,16 +148,6 @@ final class LiveOverview implements Overview, AutoCloseable {
   }
 
   @Override
-  public StandbyDetails standby(String name) {
-    return published.get().standby(name);
-  }
-
-  @Override
-  public ProxyPlan proxyPlan(String name) {
-    return published.get().proxyPlans().getOrDefault(name, ProxyPlan.NONE);
-  }
-
-  @Override
   public void onUnknownGroup(String name) {
     process.selfCheck().unknownGroups.asked(name);
   }
@@ -260,10 +248,7 @@ final class LiveOverview implements Overview, AutoCloseable {
     probed.addAll(writePath.findings(group, observed));
     probed.addAll(process.rejectedHellos(group));
     return new GroupReadings(
-        seen.standby(group.name()),
-        startWaits.waiting(group, seen.at()),
-        probed,
-        drift.notCompared(group, expiryMillis));
+        startWaits.waiting(group, seen.at()), probed, drift.notCompared(group, expiryMillis));
   }
 
   /** Call it every second: a status needs the offsets from before it was asked for. */

@@ -1,8 +1,6 @@
 package io.sentinelha.core.status;
 
 import io.sentinelha.core.engine.Endpoint;
-import io.sentinelha.core.engine.ProxyPlan;
-import io.sentinelha.core.engine.StandbyDetails;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.whatif.Confirmations;
 import io.sentinelha.core.whatif.StopVerdict;
@@ -16,15 +14,6 @@ import java.util.concurrent.CompletableFuture;
 public interface Overview {
 
   SupervisorView view();
-
-  /** What the view lacks about a group with a link. */
-  default StandbyDetails standby(String name) {
-    return StandbyDetails.NONE;
-  }
-
-  default ProxyPlan proxyPlan(String name) {
-    return ProxyPlan.NONE;
-  }
 
   /** How many databases all of a group's nodes had lately; empty until they have answered. */
   default OptionalLong databases(SupervisorView.PrimaryView master) {

@@ -27,7 +27,7 @@ final class LiveOverviewTest {
     engine.answerInfo(
         REPLICA, "role:slave\r\nmaster_host:10.0.0.1\r\nmaster_port:6379\r\nmaster_link_status:up");
     assertThat(engine.master().replicas().get(0).link().unansweredSince()).isNotNegative();
-    return new TimedView(engine.view(), Map.of(), Map.of(), engine.now());
+    return new TimedView(engine.view(), engine.now());
   }
 
   @Test

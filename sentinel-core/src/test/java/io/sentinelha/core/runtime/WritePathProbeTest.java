@@ -156,7 +156,7 @@ final class WritePathProbeTest {
   }
 
   @Test
-  void aProxyOfAnEarlierReleaseIsUnverified() {
+  void aProxyWithoutAReportIsUnverified() {
     register("old");
 
     assertThat(verdict().findings())

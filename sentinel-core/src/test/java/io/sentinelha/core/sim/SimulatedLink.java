@@ -46,7 +46,7 @@ final class SimulatedLink extends SimulatedHost {
   final Map<SimulatedDataServer, Session> sessions = new LinkedHashMap<>();
   Optional<SyncVerdict> lastVerdict = Optional.empty();
 
-  /** Redis Sentinel and release 1.3.0 publish no lineage. */
+  /** Redis Sentinel publishes no lineage. */
   boolean isSourcePublishing = true;
 
   private final SimulatedSite own;
@@ -81,7 +81,7 @@ final class SimulatedLink extends SimulatedHost {
         reports.put(
             supervisor,
             new Received(
-                report, supervisor.standbyDetails(own.name).memory(), world.scheduler.now()));
+                report, supervisor.master(own.name).standby().memory(), world.scheduler.now()));
       }
     }
     reports.values().removeIf(r -> world.scheduler.now() - r.at >= REPORT_VALID_MILLIS);

@@ -115,7 +115,7 @@ final class SimulatedSite {
   }
 
   Map<String, String> publishedBy(SimulatedSupervisor supervisor) {
-    return supervisor.standbyDetails(name).published(roleAt(supervisor));
+    return roleAt(supervisor).published();
   }
 
   long since() {

@@ -13,7 +13,6 @@ import io.sentinelha.core.engine.LinkId;
 import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.RoleAnswer;
-import io.sentinelha.core.engine.StandbyDetails;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.engine.machine.SupervisorEngine;
@@ -161,10 +160,6 @@ public final class SimulatedSupervisor extends SimulatedSentinel {
 
   public SupervisorView.PrimaryView master(String masterName) {
     return Optional.ofNullable(view().primaries().get(masterName)).orElseThrow();
-  }
-
-  StandbyDetails standbyDetails(String masterName) {
-    return engine.standbyDetails().getOrDefault(masterName, StandbyDetails.NONE);
   }
 
   public DurableState disk() {

@@ -6,8 +6,6 @@ import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.PromotedData;
 import io.sentinelha.core.engine.ProxyState;
-import io.sentinelha.core.engine.StandbyDetails;
-import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.core.engine.WriteSafety;
@@ -23,7 +21,6 @@ import io.sentinelha.core.status.Finding;
 import io.sentinelha.core.status.HealthReport;
 import io.sentinelha.core.status.HealthVerdict;
 import io.sentinelha.core.status.Observations;
-import io.sentinelha.core.status.health.GroupReadings;
 import io.sentinelha.core.status.health.HealthChecks;
 import io.sentinelha.core.status.health.RoleChecks;
 import io.sentinelha.core.status.report.StatusJson;
@@ -58,14 +55,7 @@ final class StandbyHealthTest {
   }
 
   private HealthReport report(SimulatedSite site) {
-    SupervisorView view = first(site).view();
-    StandbyDetails details = first(site).standbyDetails(site.name);
-    return HealthChecks.report(
-        view,
-        view.primaries().values(),
-        now(),
-        Observations.NONE,
-        any -> new GroupReadings(details, List.of(), List.of(), Optional.empty()));
+    return HealthChecks.report(first(site).view(), now());
   }
 
   private HealthVerdict health(SimulatedSite site) {
@@ -203,7 +193,7 @@ final class StandbyHealthTest {
   }
 
   private PromotedData promoted() {
-    return first(standby).standbyDetails(standby.name).promoted();
+    return first(standby).master(standby.name).standby().promoted();
   }
 
   private void linkStreamsWith(CopyRecord copy) {

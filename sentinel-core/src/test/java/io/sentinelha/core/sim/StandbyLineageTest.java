@@ -176,7 +176,7 @@ final class StandbyLineageTest {
   }
 
   private PromotionRisk risk() {
-    return standby.supervisors.get(0).standbyDetails(standby.name).promotion();
+    return standby.supervisors.get(0).master(standby.name).standby().promotion();
   }
 
   @Test

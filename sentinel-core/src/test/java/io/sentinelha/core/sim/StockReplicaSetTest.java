@@ -170,7 +170,7 @@ final class StockReplicaSetTest {
     world.supervisors().forEach(s -> world.network.cut(s, server(1)));
     world.supervisors().forEach(SimulatedHost::pause);
     world.network.restore(server(1), server(3));
-    server(1).barrier = Optional.empty(); // As with a proxy of release 1.4.0.
+    server(1).barrier = Optional.empty(); // As with a client's own WAIT.
     group.writes.writeUntilAcknowledged(server(1));
 
     server(1).kill();

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * What a supervisor knows of a lossless group of stock servers, as SENTINEL SUMMARY exchanges it.
  *
  * @param returns the records of replicas that were removed and have returned
- * @param sender empty if it is of release 1.4.0
+ * @param sender empty if it does not run the group as a lossless one
  */
 public record GroupSummary(
     Endpoint master,

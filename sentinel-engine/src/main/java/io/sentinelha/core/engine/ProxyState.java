@@ -12,15 +12,19 @@ import java.util.Optional;
  * @param whyNotAllCountMembers names a proxy that may count a replica outside the replica set, and
  *     its reason. It matters only in a lossless group of Redis or Valkey
  * @param rule which replicas the proxies count; present only in such a group
+ * @param target present while the proxies should subscribe on a replica ahead of a switchover
+ * @param holdsOnlyPublishers whether the other clients may go to the announced master
  */
 public record ProxyState(
     List<Registration> registered,
     long epoch,
     long holdId,
     Optional<String> whyNotAllCountMembers,
-    Optional<AliasedRule> rule) {
+    Optional<AliasedRule> rule,
+    Optional<Target> target,
+    boolean holdsOnlyPublishers) {
   public static final ProxyState NONE =
-      new ProxyState(List.of(), 0, 0, Optional.empty(), Optional.empty());
+      new ProxyState(List.of(), 0, 0, Optional.empty(), Optional.empty(), Optional.empty(), false);
 
   /** How long a proxy obeys a hold that is not renewed, because the leader may have died. */
   public static final long LEASE_MILLIS = 2_000;
@@ -35,6 +39,9 @@ public record ProxyState(
    */
   public record Status(
       String id, String address, String zone, long clients, long holdId, long epoch) {}
+
+  /** The replica that the switchover of this epoch is expected to promote. */
+  public record Target(long epoch, Endpoint address) {}
 
   /** A proxy's latest status, and when it arrived. */
   public record Registration(Status status, long reportedAt) {}

@@ -1,12 +1,18 @@
 package io.sentinelha.core.engine;
 
+import io.sentinelha.quorum.standby.Generations;
 import io.sentinelha.quorum.standby.GroupRole;
+import io.sentinelha.quorum.standby.Lineage;
 import io.sentinelha.quorum.standby.LinkStatus;
 import io.sentinelha.quorum.standby.ReceivedLog;
 import io.sentinelha.quorum.standby.RoleRecord;
 import io.sentinelha.quorum.standby.RoleReport;
+import io.sentinelha.quorum.standby.StandbyMarks;
+import io.sentinelha.quorum.standby.StandbyMemory;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -20,6 +26,9 @@ import java.util.Optional;
  *     from before this supervisor's start, and so negative
  * @param isMarked whether the master had a {@link Guard#isStopped stop} when its guard was last
  *     read
+ * @param followedSource see {@code LinkBriefing.followed}
+ * @param promotion what a promotion would erase now
+ * @param promoted what a promotion would keep now
  */
 public record StandbyView(
     RoleRecord record,
@@ -28,7 +37,11 @@ public record StandbyView(
     Optional<Feed> feed,
     List<Link> links,
     Optional<Long> completeAt,
-    boolean isMarked) {
+    boolean isMarked,
+    StandbyMemory memory,
+    String followedSource,
+    PromotionRisk promotion,
+    PromotedData promoted) {
 
   public static final StandbyView NONE =
       new StandbyView(
@@ -38,7 +51,11 @@ public record StandbyView(
           Optional.empty(),
           List.of(),
           Optional.empty(),
-          false);
+          false,
+          StandbyMemory.NONE,
+          "",
+          PromotionRisk.NONE,
+          PromotedData.UNKNOWN);
 
   /**
    * A node's replication from the link, as its INFO shows it.
@@ -47,8 +64,13 @@ public record StandbyView(
    */
   public record Feed(boolean isUp, boolean isSyncing, long downSeconds) {}
 
-  /** What a proxy has reported, and when. */
-  public record Link(String proxyId, LinkStatus status, long reportedAt) {}
+  /**
+   * What a proxy has reported, and when.
+   *
+   * @param fields all names and values in the report
+   */
+  public record Link(
+      String proxyId, LinkStatus status, Map<String, String> fields, long reportedAt) {}
 
   public GroupRole.Kind kind() {
     return record.chosen().kind();
@@ -77,11 +99,31 @@ public record StandbyView(
 
   /** The link that speaks for the group: the one that the head uses, or else the best informed. */
   public Optional<LinkStatus> link() {
+    return speaker().map(Link::status);
+  }
+
+  /** The whole report of that link; empty without one. */
+  public Map<String, String> report() {
+    return speaker().map(Link::fields).orElse(Map.of());
+  }
+
+  private Optional<Link> speaker() {
     return links.stream()
-        .map(Link::status)
         .max(
-            Comparator.comparing(LinkStatus::state)
-                .thenComparing(status -> status.source().problem().isEmpty()));
+            Comparator.comparing((Link link) -> link.status().state())
+                .thenComparing(link -> link.status().source().problem().isEmpty()));
+  }
+
+  public Generations generations() {
+    return new Generations(memory.generations(), record.chosen());
+  }
+
+  /** The fields of SENTINEL MASTER for the other site's link. */
+  public Map<String, String> published() {
+    Map<String, String> fields = new LinkedHashMap<>();
+    fields.put(Generations.PUBLISHED, Long.toString(generations().own()));
+    fields.put(Lineage.PUBLISHED, StandbyMarks.format(memory.lineage()));
+    return fields;
   }
 
   public RoleReport reportAt(long now) {

@@ -1,6 +1,5 @@
 package io.sentinelha.core.status.health;
 
-import io.sentinelha.core.engine.StandbyDetails;
 import io.sentinelha.core.engine.StandbyView;
 import io.sentinelha.core.status.Finding;
 import io.sentinelha.core.status.FindingCode;
@@ -19,13 +18,13 @@ final class Divergence {
 
   private Divergence() {}
 
-  static Optional<Finding> of(MasterFacts facts, StandbyDetails details) {
+  static Optional<Finding> of(MasterFacts facts) {
     StandbyView standby = facts.master().standby();
     return standby
         .link()
         .filter(link -> link.state() == LinkStatus.State.DIVERGED)
         .filter(any -> standby.isStandby() && standby.record().isSettled() && !standby.isLinked())
-        .map(link -> describe(facts, link, Refused.isDoubtIn(details.report(standby))));
+        .map(link -> describe(facts, link, Refused.isDoubtIn(standby.report())));
   }
 
   private static Finding describe(MasterFacts facts, LinkStatus link, boolean isDoubt) {

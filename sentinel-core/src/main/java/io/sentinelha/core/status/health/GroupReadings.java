@@ -1,6 +1,5 @@
 package io.sentinelha.core.status.health;
 
-import io.sentinelha.core.engine.StandbyDetails;
 import io.sentinelha.core.status.Finding;
 import java.util.List;
 import java.util.Optional;
@@ -13,11 +12,8 @@ import java.util.Optional;
  * @param unchecked why the group must not be called healthy, even if nothing else is found
  */
 public record GroupReadings(
-    StandbyDetails standby,
-    List<StartWaits.WaitingNode> waiting,
-    List<Finding> probed,
-    Optional<Finding> unchecked) {
+    List<StartWaits.WaitingNode> waiting, List<Finding> probed, Optional<Finding> unchecked) {
 
   public static final GroupReadings NONE =
-      new GroupReadings(StandbyDetails.NONE, List.of(), List.of(), Optional.empty());
+      new GroupReadings(List.of(), List.of(), Optional.empty());
 }

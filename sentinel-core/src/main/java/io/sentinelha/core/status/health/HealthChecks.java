@@ -1,6 +1,5 @@
 package io.sentinelha.core.status.health;
 
-import io.sentinelha.core.engine.StandbyDetails;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.core.status.Finding;
@@ -85,14 +84,11 @@ public final class HealthChecks {
   }
 
   private static List<Finding> ofLink(MasterFacts facts) {
-    StandbyDetails details = facts.readings().standby();
     List<Finding> found = new ArrayList<>();
-    if (!details.equals(StandbyDetails.NONE)) {
-      Divergence.of(facts, details).ifPresent(found::add);
-      UnsuitableSource.of(facts.master().standby(), details).ifPresent(found::add);
-      found.addAll(LinkFindings.of(facts, details));
-      TwoPrimaries.of(facts, details).ifPresent(found::add);
-    }
+    Divergence.of(facts).ifPresent(found::add);
+    UnsuitableSource.of(facts.master().standby()).ifPresent(found::add);
+    found.addAll(LinkFindings.of(facts));
+    TwoPrimaries.of(facts).ifPresent(found::add);
     return found;
   }
 

@@ -1,6 +1,6 @@
 package io.sentinelha.core.status.health;
 
-import io.sentinelha.core.engine.StandbyDetails;
+import io.sentinelha.core.engine.StandbyView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.core.info.NodeFacts;
 import io.sentinelha.core.status.Finding;
@@ -15,13 +15,13 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Finds a standby that is no true copy, and a link that works now but would fail its next sync. */
-record LinkFindings(MasterFacts facts, PrimaryView master, StandbyDetails details) {
+record LinkFindings(MasterFacts facts, PrimaryView master) {
 
-  static List<Finding> of(MasterFacts facts, StandbyDetails details) {
+  static List<Finding> of(MasterFacts facts) {
     if (!facts.master().standby().isStandby()) {
       return List.of();
     }
-    LinkFindings check = new LinkFindings(facts, facts.master(), details);
+    LinkFindings check = new LinkFindings(facts, facts.master());
     return Stream.of(
             check.wrongSource(),
             check.skipped().or(check::incomplete),
@@ -39,7 +39,8 @@ record LinkFindings(MasterFacts facts, PrimaryView master, StandbyDetails detail
     List<SourceFacts> usable =
         sources.stream().filter(source -> source.problem().isEmpty()).toList();
     Optional<LinkStatus> refusing =
-        details.reports().values().stream()
+        master.standby().links().stream()
+            .map(StandbyView.Link::fields)
             .filter(report -> LinkHealth.of(report).filter(LinkHealth::isWrongSource).isPresent())
             .flatMap(report -> LinkStatus.of(report).stream())
             .findFirst();
@@ -64,7 +65,7 @@ record LinkFindings(MasterFacts facts, PrimaryView master, StandbyDetails detail
   }
 
   private Optional<Finding> skipped() {
-    if (!details.memory().copy().isIncomplete()) {
+    if (!master.standby().memory().copy().isIncomplete()) {
       return Optional.empty();
     }
     return Optional.of(
@@ -124,7 +125,8 @@ record LinkFindings(MasterFacts facts, PrimaryView master, StandbyDetails detail
   }
 
   private Optional<String> reported(Function<LinkHealth, String> problem) {
-    return details.reports().values().stream()
+    return master.standby().links().stream()
+        .map(StandbyView.Link::fields)
         .flatMap(report -> LinkHealth.of(report).stream())
         .map(problem)
         .filter(text -> !text.isEmpty())

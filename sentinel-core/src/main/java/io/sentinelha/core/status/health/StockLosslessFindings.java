@@ -85,8 +85,8 @@ public record StockLosslessFindings(
       return Optional.of(
           unverified(
               "wait-replicas of " + proxy.address(),
-              "that proxy is of an earlier release",
-              "upgrade it"));
+              "that proxy has not reported it",
+              "allow its user SENTINEL PROXY on the supervisors"));
     }
     if (health.waitReplicas() >= needed()) {
       return Optional.empty();

@@ -1,6 +1,5 @@
 package io.sentinelha.core.status.health;
 
-import io.sentinelha.core.engine.StandbyDetails;
 import io.sentinelha.core.engine.StandbyView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.core.status.Finding;
@@ -17,7 +16,7 @@ final class TwoPrimaries {
 
   private TwoPrimaries() {}
 
-  static Optional<Finding> of(MasterFacts facts, StandbyDetails details) {
+  static Optional<Finding> of(MasterFacts facts) {
     PrimaryView master = facts.master();
     StandbyView standby = master.standby();
     Optional<SourceFacts> rival =
@@ -25,9 +24,8 @@ final class TwoPrimaries {
     if (rival.isEmpty() || !facts.confirmations().isPrimary() || !standby.record().isSettled()) {
       return Optional.empty();
     }
-    Generations generations =
-        new Generations(details.memory().generations(), standby.record().chosen());
-    Newer newer = generations.newer(details.report(standby));
+    Generations generations = standby.generations();
+    Newer newer = generations.newer(standby.report());
     long keys = master.node().keys().orElse(0);
     // A new group is an empty primary until its first 'follow'.
     boolean isBeingSetUp =

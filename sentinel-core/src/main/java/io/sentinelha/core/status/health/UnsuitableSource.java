@@ -1,6 +1,5 @@
 package io.sentinelha.core.status.health;
 
-import io.sentinelha.core.engine.StandbyDetails;
 import io.sentinelha.core.engine.StandbyView;
 import io.sentinelha.core.status.Finding;
 import io.sentinelha.core.status.FindingCode;
@@ -12,9 +11,9 @@ final class UnsuitableSource {
 
   private UnsuitableSource() {}
 
-  static Optional<Finding> of(StandbyView standby, StandbyDetails details) {
+  static Optional<Finding> of(StandbyView standby) {
     return standby.isStandby()
-        ? SourceTraits.of(details.report(standby)).flatMap(UnsuitableSource::of)
+        ? SourceTraits.of(standby.report()).flatMap(UnsuitableSource::of)
         : Optional.empty();
   }
 

@@ -10,7 +10,6 @@ import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.machine.EngineFixture;
 import io.sentinelha.core.status.Finding;
-import io.sentinelha.core.status.Network;
 import io.sentinelha.core.status.Observations;
 import java.util.List;
 import java.util.Map;
@@ -100,7 +99,7 @@ final class SafeAdviceTest {
             Map.of(),
             name -> Optional.empty(),
             List.of(),
-            Network.UNKNOWN,
+            Observations.NONE.network(),
             Map.of(),
             false);
 

@@ -2,7 +2,6 @@ package io.sentinelha.core.status.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.core.engine.StandbyDetails;
 import io.sentinelha.core.engine.machine.EngineFixture;
 import io.sentinelha.core.status.HealthVerdict;
 import io.sentinelha.core.status.Observations;
@@ -27,10 +26,7 @@ final class StartWaitsTest {
   private HealthVerdict verdict() {
     GroupReadings readings =
         new GroupReadings(
-            StandbyDetails.NONE,
-            waits.waiting(engine.master(), engine.now()),
-            List.of(),
-            Optional.empty());
+            waits.waiting(engine.master(), engine.now()), List.of(), Optional.empty());
     return HealthChecks.of(
         new MasterFacts(engine.view(), engine.master(), engine.now(), Observations.NONE, readings));
   }

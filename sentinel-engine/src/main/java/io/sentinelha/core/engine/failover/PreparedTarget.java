@@ -1,7 +1,7 @@
 package io.sentinelha.core.engine.failover;
 
 import io.sentinelha.core.engine.EventName;
-import io.sentinelha.core.engine.ProxyPlan;
+import io.sentinelha.core.engine.ProxyState;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MonitoredMaster;
@@ -11,7 +11,7 @@ import java.util.Optional;
 public record PreparedTarget(EngineContext ctx, MonitoredMaster master) {
 
   void begin(long epoch, DataNode node) {
-    master.proxies.target = Optional.of(new ProxyPlan.Target(epoch, node.address));
+    master.proxies.target = Optional.of(new ProxyState.Target(epoch, node.address));
     master.proxies.targetSince = ctx.now;
     master.viewChanged();
     master.events.publish(EventName.PROXY_PREPARE, " to " + master.events.words(node.address));

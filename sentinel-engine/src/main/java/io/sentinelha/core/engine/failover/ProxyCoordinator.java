@@ -3,7 +3,6 @@ package io.sentinelha.core.engine.failover;
 import io.sentinelha.core.engine.EngineReply;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.EventName;
-import io.sentinelha.core.engine.ProxyPlan;
 import io.sentinelha.core.engine.ProxyState;
 import io.sentinelha.core.engine.ProxyState.Registration;
 import io.sentinelha.core.engine.ProxyState.Status;
@@ -255,21 +254,18 @@ public record ProxyCoordinator(EngineContext ctx, MonitoredMaster master) {
     master.events.publish(EventName.PROXY_RELEASE, duration);
   }
 
-  public ProxyPlan plan() {
-    return new ProxyPlan(
-        master.proxies.target.map(
-            to -> new ProxyPlan.Target(to.epoch(), ctx.announced(to.address()))),
-        master.proxies.resumedHold,
-        master.configEpoch.value());
-  }
-
   public ProxyState stateOf() {
+    long epoch = master.isAddressSaved() ? master.configEpoch.value() : 0;
+    long hold = master.proxies.hold.map(ProxyHold::id).orElse(0L);
     return new ProxyState(
         List.copyOf(master.proxies.registered.values()),
-        master.isAddressSaved() ? master.configEpoch.value() : 0,
-        master.proxies.hold.map(ProxyHold::id).orElse(0L),
+        epoch,
+        hold,
         master.proxies.whyNotAllCountMembers(),
-        new ProxyRule(ctx, master).answer());
+        new ProxyRule(ctx, master).answer(),
+        master.proxies.target.map(
+            to -> new ProxyState.Target(to.epoch(), ctx.announced(to.address()))),
+        hold != 0 && hold == master.proxies.resumedHold && epoch == master.configEpoch.value());
   }
 
   private void announce(EventName event, Status proxy) {

@@ -4,8 +4,6 @@ import io.sentinelha.core.engine.Account;
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Event;
-import io.sentinelha.core.engine.ProxyPlan;
-import io.sentinelha.core.engine.StandbyDetails;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.account.FailoverRecorder;
 import io.sentinelha.core.engine.context.EngineContext;
@@ -19,7 +17,6 @@ import io.sentinelha.core.engine.standby.LinkWatch;
 import io.sentinelha.core.engine.watch.HelloHandler;
 import io.sentinelha.quorum.Epoch;
 import java.util.List;
-import java.util.Map;
 import java.util.random.RandomGenerator;
 
 /**
@@ -104,16 +101,6 @@ public final class SupervisorEngine {
   /** A snapshot of the state. Cheap if little has changed since the last call. */
   public SupervisorView view() {
     return new SupervisorViewBuilder(ctx, registry).build();
-  }
-
-  /** The rest of the snapshot, by the name of each master that has a link or a mode. */
-  public Map<String, StandbyDetails> standbyDetails() {
-    return new SupervisorViewBuilder(ctx, registry).standbyDetails();
-  }
-
-  /** By the master's name; only for those in a switchover with many subscribers. */
-  public Map<String, ProxyPlan> proxyPlans() {
-    return new SupervisorViewBuilder(ctx, registry).proxyPlans();
   }
 
   /** Runs replica selection now, without acting on it; empty if the master is unknown. */

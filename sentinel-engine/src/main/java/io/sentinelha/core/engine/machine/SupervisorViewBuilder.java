@@ -5,8 +5,6 @@ import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.IgnoredHello;
 import io.sentinelha.core.engine.LeftAlone;
 import io.sentinelha.core.engine.LineChange;
-import io.sentinelha.core.engine.ProxyPlan;
-import io.sentinelha.core.engine.StandbyDetails;
 import io.sentinelha.core.engine.StandbyView;
 import io.sentinelha.core.engine.StockView;
 import io.sentinelha.core.engine.SupervisorView;
@@ -108,37 +106,6 @@ record SupervisorViewBuilder(EngineContext ctx, MasterRegistry registry) {
         stock);
   }
 
-  Map<String, ProxyPlan> proxyPlans() {
-    Map<String, ProxyPlan> plans = new LinkedHashMap<>();
-    for (MonitoredMaster master : registry.masters()) {
-      if (master.proxies.target.isPresent() || master.proxies.resumedHold != 0) {
-        plans.put(master.name, new ProxyCoordinator(ctx, master).plan());
-      }
-    }
-    return plans;
-  }
-
-  Map<String, StandbyDetails> standbyDetails() {
-    Map<String, StandbyDetails> details = new LinkedHashMap<>();
-    for (MonitoredMaster master : registry.masters()) {
-      if (new GroupMode(master).mayBeStandby()
-          || master.mode.wasGiven()
-          || !master.mode.reports.isEmpty()) {
-        Map<String, Map<String, String>> reports = new LinkedHashMap<>(master.mode.reports);
-        reports.keySet().retainAll(master.proxies.registered.keySet());
-        details.put(
-            master.name,
-            new StandbyDetails(
-                master.mode.memory,
-                reports,
-                master.mode.followedSource,
-                new CopyRanking(ctx, master).risk(),
-                new CopyRanking(ctx, master).promoted()));
-      }
-    }
-    return details;
-  }
-
   private StandbyView standby(MonitoredMaster master) {
     ModeState role = master.mode;
     RoleRecord saved =
@@ -152,7 +119,11 @@ record SupervisorViewBuilder(EngineContext ctx, MasterRegistry registry) {
             .filter(link -> master.proxies.registered.containsKey(link.proxyId()))
             .toList(),
         role.completeAt,
-        master.current().guardPoll.found.isStopped());
+        master.current().guardPoll.found.isStopped(),
+        role.memory,
+        role.followedSource,
+        new CopyRanking(ctx, master).risk(),
+        new CopyRanking(ctx, master).promoted());
   }
 
   private Map<Endpoint, LeftAlone> leftAlone(MonitoredMaster master) {

@@ -1,6 +1,5 @@
 package io.sentinelha.core.engine.model;
 
-import io.sentinelha.core.engine.ProxyPlan;
 import io.sentinelha.core.engine.ProxyProgress;
 import io.sentinelha.core.engine.ProxyState;
 import io.sentinelha.core.engine.context.EngineTime;
@@ -22,11 +21,11 @@ public final class GroupProxies {
   /** By the proxy's id. Only a proxy that has had many subscribers reports its progress. */
   public final Map<String, Advance> progress = new LinkedHashMap<>();
 
-  /** By the proxy's id. Proxies up to release 1.4.0 have no entry. */
+  /** By the proxy's id. A proxy without an entry may count any replica. */
   public final Map<String, Counting> counting = new LinkedHashMap<>();
 
   /** The replica on which the proxies subscribe ahead of a switchover. */
-  public Optional<ProxyPlan.Target> target = Optional.empty();
+  public Optional<ProxyState.Target> target = Optional.empty();
 
   /** When the proxies were told the target. */
   public long targetSince = EngineTime.NEVER;
@@ -50,7 +49,7 @@ public final class GroupProxies {
     for (ProxyState.Registration proxy : registered.values()) {
       Counting said = counting.get(proxy.status().id());
       Optional<String> why =
-          said == null ? Optional.of("it is of release 1.4.0 or earlier") : said.whyNot;
+          said == null ? Optional.of("it has not said which replicas it counts") : said.whyNot;
       if (why.isPresent()) {
         return Optional.of(
             "the proxy " + proxy.status().address() + " counts every replica: " + why.get());

@@ -39,9 +39,6 @@ public final class ModeState {
   /** By the proxy's id. They are not saved: each proxy reports every second. */
   public final Map<String, StandbyView.Link> links = new LinkedHashMap<>();
 
-  /** All names and values of those reports. */
-  public final Map<String, Map<String, String>> reports = new LinkedHashMap<>();
-
   /** See {@code LinkBriefing.followed}. It is not saved. */
   public String followedSource = "";
 

@@ -24,7 +24,7 @@ public final class SummaryExchange {
   private final List<Epoch> pending = new ArrayList<>();
 
   private Optional<Answer> answer = Optional.empty();
-  private boolean isEarlierRelease;
+  private boolean keepsNoReplicaSet;
 
   public boolean isPending() {
     return !pending.isEmpty();
@@ -52,7 +52,7 @@ public final class SummaryExchange {
 
   public void answered(Optional<GroupSummary> summary) {
     answer = Optional.of(new Answer(summary, pending.isEmpty() ? Epoch.ZERO : pending.remove(0)));
-    isEarlierRelease = summary.flatMap(GroupSummary::sender).isEmpty();
+    keepsNoReplicaSet = summary.flatMap(GroupSummary::sender).isEmpty();
   }
 
   /** On the present connection. */
@@ -64,9 +64,9 @@ public final class SummaryExchange {
     return answer.flatMap(Answer::summary);
   }
 
-  /** Whether its last answer, however old, was that of a release without a replica set. */
-  public boolean isEarlierRelease() {
-    return isEarlierRelease;
+  /** Whether its last answer, however old, showed no replica set, as at another level. */
+  public boolean keepsNoReplicaSet() {
+    return keepsNoReplicaSet;
   }
 
   /** The peer may have restarted without its state. */

@@ -83,8 +83,11 @@ public record CopyRanking(EngineContext ctx, MonitoredMaster master) {
   /** What a promotion would keep now. A node that has restarted may have gone back in time. */
   public PromotedData promoted() {
     ModeState mode = master.mode;
+    if (!mode.followsSource()) {
+      return PromotedData.UNKNOWN;
+    }
     DataNode chosen = replicaWithMoreData().orElse(master.node());
-    if (!mode.followsSource() || !isReadable(chosen)) {
+    if (!isReadable(chosen)) {
       return PromotedData.UNKNOWN;
     }
     boolean hasAll =

@@ -8,8 +8,6 @@ import io.sentinelha.quorum.standby.CopyRecord;
 import io.sentinelha.quorum.standby.GroupRole;
 import io.sentinelha.quorum.standby.LinkHealth;
 import io.sentinelha.quorum.standby.LinkStatus;
-import java.util.Collection;
-import java.util.Map;
 
 /** Keeps a standby's {@link CopyRecord}, and remembers which source it is a copy of. */
 record CopyWatch(EngineContext ctx, MonitoredMaster master) {
@@ -35,18 +33,9 @@ record CopyWatch(EngineContext ctx, MonitoredMaster master) {
     }
   }
 
-  /**
-   * Whether a head whose link is up may still have its former data. A link of release 1.3.0 neither
-   * forces nor reports a full sync, so there is none to wait for.
-   */
+  /** Whether a head whose link is up may still have its former data. */
   boolean awaitsFullSync() {
-    Collection<Map<String, String>> reports = master.mode.reports.values();
-    return master.mode.memory.copy().owesFullSync(role())
-        && reports.stream().anyMatch(report -> LinkHealth.of(report).isPresent())
-        && reports.stream()
-            .filter(report -> LinkHealth.of(report).isEmpty())
-            .flatMap(report -> LinkStatus.of(report).stream())
-            .noneMatch(link -> link.state() == LinkStatus.State.STREAMING);
+    return master.mode.memory.copy().owesFullSync(role()) && !master.mode.links.isEmpty();
   }
 
   private void learn(CopyRecord other) {

@@ -99,11 +99,10 @@ public record LinkWatch(EngineContext ctx, MonitoredMaster master) {
   public void reported(Event.LinkReported event) {
     ModeState mode = master.mode;
     mode.links.keySet().retainAll(master.proxies.registered.keySet());
-    mode.reports.keySet().retainAll(mode.links.keySet());
     if (master.proxies.registered.containsKey(event.proxyId())) {
       mode.links.put(
-          event.proxyId(), new StandbyView.Link(event.proxyId(), event.status(), ctx.now));
-      mode.reports.put(event.proxyId(), event.fields());
+          event.proxyId(),
+          new StandbyView.Link(event.proxyId(), event.status(), event.fields(), ctx.now));
     }
     new CopyWatch(ctx, master).linkReported(event);
     mode.hasSeenStream |= event.status().state() == LinkStatus.State.STREAMING;

@@ -55,7 +55,7 @@ record GroupSummaries(EngineContext ctx, MonitoredMaster master) {
     boolean isAwaited =
         master.isDown()
             || new GroupSkips(master).isAnyGapKnown()
-            || peer.summary.isEarlierRelease()
+            || peer.summary.keepsNoReplicaSet()
             || !new PeerReports(master).isCertain()
             || new ReplicaSetProposals(ctx, master).differsFrom(peer);
     return isAwaited && ctx.isDue(peer.summary.sentAt() + Timings.WATCH_POLL);
@@ -82,7 +82,7 @@ record GroupSummaries(EngineContext ctx, MonitoredMaster master) {
         master.removals.all().stream()
             .filter(r -> r.kind() == Removal.Kind.REPLICA && !r.isInEffect())
             .toList(),
-        // While the level is being changed, it is like an earlier release.
+        // While the level is being changed, it keeps no replica set, and doubts no master.
         memory.vouching(memory.vouches() || !master.settings().isLossless()),
         Optional.of(
                 new GroupSummary.Sender(

@@ -112,7 +112,7 @@ record InSyncReplicas(EngineContext ctx, MonitoredMaster master) {
   Optional<ServerSet> wantedSet() {
     PeerReports peers = new PeerReports(master);
     if (!isMasterWorking()
-        || peers.includeEarlierRelease()
+        || peers.includePeerWithoutReplicaSet()
         || !new GroupFacts(ctx, master).knowsServers()) {
       return Optional.empty();
     }
@@ -173,7 +173,7 @@ record InSyncReplicas(EngineContext ctx, MonitoredMaster master) {
   }
 
   Optional<String> whyMembersStay() {
-    if (new PeerReports(master).includeEarlierRelease()) {
+    if (new PeerReports(master).includePeerWithoutReplicaSet()) {
       return Optional.of(
           "a supervisor is of a release without replica sets, or has another write-safety");
     }

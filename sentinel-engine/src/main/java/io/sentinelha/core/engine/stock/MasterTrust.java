@@ -132,9 +132,9 @@ record MasterTrust(EngineContext ctx, MonitoredMaster master) {
     if (!config.isAfter(master.configEpoch) && !isRival) {
       return;
     }
-    // A leader of release 1.4.0 proposes its master only by this hello.
+    // A leader at another level proposes its master only by this hello.
     boolean wasProposed =
-        peer.filter(p -> p.summary.isEarlierRelease()).isPresent()
+        peer.filter(p -> p.summary.keepsNoReplicaSet()).isPresent()
             && master.votes.equals(new Votes(config, Optional.of(sender)))
             && Fencing.hasStockServers(master);
     if (Vouching.afterAdoption(master.stock.memory.vouches(), isSame, wasProposed)) {

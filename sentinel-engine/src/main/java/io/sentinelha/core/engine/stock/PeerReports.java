@@ -53,7 +53,10 @@ record PeerReports(MonitoredMaster master) {
     return master.stock.memory.vouches() || master.peerStates().stream().anyMatch(this::vouches);
   }
 
-  /** Whether no voter has a later configuration. Release 1.4.0 tells that only by its hellos. */
+  /**
+   * Whether no voter has a later configuration. A peer without a replica set tells that only by its
+   * hellos.
+   */
   boolean hasLatestConfiguration() {
     return master.hasMajority(peer ->
         counts(peer)
@@ -96,9 +99,9 @@ record PeerReports(MonitoredMaster master) {
   }
 
   /** Whether a supervisor that keeps no replica set could lead or vote. */
-  boolean includeEarlierRelease() {
+  boolean includePeerWithoutReplicaSet() {
     return master.peerStates().stream()
-        .anyMatch(peer -> peer.summary.isEarlierRelease() || peer.peer.isRedisSentinel);
+        .anyMatch(peer -> peer.summary.keepsNoReplicaSet() || peer.peer.isRedisSentinel);
   }
 
   boolean namesMaster(GroupSummary summary) {

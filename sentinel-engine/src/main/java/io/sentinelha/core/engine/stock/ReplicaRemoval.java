@@ -68,7 +68,7 @@ record ReplicaRemoval(EngineContext ctx, MonitoredMaster master) {
             .map(saved -> sets.here(saved.deciding()).contains(address.toString()))
             .orElse(true);
     boolean mayLeave =
-        !peers.includeEarlierRelease()
+        !peers.includePeerWithoutReplicaSet()
             && (peers.mayBeCertain() || !peers.areComplete())
             && withoutLeaving(sets.known()).canConfirm();
     return Optional.of(

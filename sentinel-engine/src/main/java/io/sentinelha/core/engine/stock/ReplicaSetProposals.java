@@ -99,7 +99,7 @@ record ReplicaSetProposals(EngineContext ctx, MonitoredMaster master) {
    */
   void propose(Epoch epoch, DataNode chosen) {
     PeerReports peers = new PeerReports(master);
-    if (peers.includeEarlierRelease()
+    if (peers.includePeerWithoutReplicaSet()
         || !master.votes.epoch().equals(epoch)
         || !new GroupFacts(ctx, master).knowsServers()) {
       return;
@@ -127,7 +127,7 @@ record ReplicaSetProposals(EngineContext ctx, MonitoredMaster master) {
 
   /** Accepts a leader's proposal, or forgets the record if not all supervisors would respect it. */
   void run() {
-    if (!master.settings().isLossless() || new PeerReports(master).includeEarlierRelease()) {
+    if (!master.settings().isLossless() || new PeerReports(master).includePeerWithoutReplicaSet()) {
       master.remember(master.stock.memory.withReplicaSet(Optional.empty()));
     } else {
       new MasterTrust(ctx, master)

@@ -12,14 +12,15 @@ final class ProxyCountingTest {
   private final EngineFixture engine = EngineFixture.fresh();
 
   @Test
-  void aProxyThatSaysNothingIsAnOlderOneUntilItLeaves() {
+  void aProxyThatSaysNothingMayCountAnyReplicaUntilItLeaves() {
     engine.feed(new Event.ProxyCounts(NAME, "new", Optional.empty()));
     register("new");
     assertThat(obstacle()).isEmpty();
 
     register("old");
     assertThat(obstacle())
-        .contains("the proxy old:6379 counts every replica: it is of release 1.4.0 or earlier");
+        .contains(
+            "the proxy old:6379 counts every replica: it has not said which replicas it counts");
 
     engine.feed(new Event.ProxyLeft(NAME, "old"));
     assertThat(obstacle()).isEmpty();
