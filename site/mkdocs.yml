@@ -25,7 +25,6 @@ theme:
       scheme: slate
       primary: blue grey
 extra_css: [manual.css]
-extra_javascript: [moved.js]
 
 plugins:
   - search:

@@ -32,20 +32,10 @@ def on_files(files, config):
         # A target that does not exist gets no page, so MkDocs reports the link.
         if not files.get_file_from_path(path) and (ROOT / path).exists():
             files.append(unlisted(config, source_page(path), show(path)))
-    for path, anchor, target in moves():
-        if not anchor:
-            note = f'# Moved\n\n<span class="moved-page">This page has [moved]({target}).</span>\n'
-            files.append(unlisted(config, path, NOT_SEARCHED + note))
 
 
 def on_page_markdown(markdown, page, config, files):
     here = page.file.src_uri
-    # These are ordinary links, so the strict build checks their targets.
-    markdown += "\n\n" + "".join(
-        f'<span class="moved" id="{anchor}" data-search-exclude>This section has [moved]({target}).</span>'
-        for path, anchor, target in moves()
-        if path == here and anchor
-    )
 
     def redirect(link):
         target = source_page(resolve(here, link[1]))
@@ -86,12 +76,6 @@ def indent_lists(markdown):
             extra = " " * (4 - marker.end()) if marker else ""
         lines.append(line)
     return "\n".join(lines)
-
-
-def moves():
-    """Yields each old page, its anchor unless the whole page has moved, and the new place."""
-    for page, anchor, target in re.findall(r"(?m)^([\w.-]+)#?(\S*) (\S+)$", read("site/moved.txt")):
-        yield "docs/" + page, anchor, target
 
 
 def unlisted(config, path, content):
