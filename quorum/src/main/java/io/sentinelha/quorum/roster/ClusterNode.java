@@ -121,36 +121,31 @@ public final class ClusterNode {
     ClusterMember from = envelope.from();
     boolean isSameCluster =
         ctx.roster().exists() && envelope.cluster().equals(ctx.roster().cluster());
-    if (message instanceof ClusterMessage.Paxos agreement) {
-      boolean founding =
-          !ctx.roster().exists()
-              && envelope.cluster().isEmpty()
-              && ctx.pendingJoin.isEmpty()
-              && !ctx.away;
-      if (isSameCluster || founding) {
-        proposer.receive(from, agreement);
+    switch (message) {
+      case ClusterMessage.Paxos agreement -> {
+        boolean founding =
+            !ctx.roster().exists()
+                && envelope.cluster().isEmpty()
+                && ctx.pendingJoin.isEmpty()
+                && !ctx.away;
+        if (isSameCluster || founding) {
+          proposer.receive(from, agreement);
+        }
+        if (isSameCluster && agreement instanceof ClusterMessage.Agreed) {
+          ctx.send(
+              from.name(), heartbeat()); // Confirms the new version; a command may wait for it.
+        }
       }
-      if (isSameCluster && agreement instanceof ClusterMessage.Agreed) {
-        ctx.send(from.name(), heartbeat()); // Confirms the new version; a command may wait for it.
-      }
-    } else if (message instanceof ClusterMessage.Heartbeat beat) {
-      if (isSameCluster) {
-        onHeartbeat(from, beat);
-      }
-    } else if (message instanceof ClusterMessage.Install install) {
-      install(from, install.roster(), isSameCluster);
-    } else if (message instanceof ClusterMessage.Probe) {
-      formation.onProbe(from);
-    } else if (message instanceof ClusterMessage.ProbeReply present) {
-      formation.onProbeReply(from, envelope.cluster(), present);
-    } else if (message instanceof ClusterMessage.JoinRequest) {
-      join.onRequest(from);
-    } else if (message instanceof ClusterMessage.JoinOffer welcome) {
-      join.onOffer(from, welcome);
-    } else if (message instanceof ClusterMessage.JoinRefused sorry) {
-      join.refused(from, sorry);
-    } else if (message instanceof ClusterMessage.JoinReady ready) {
-      join.ready(from, ready.cluster());
+      case ClusterMessage.Heartbeat beat when isSameCluster -> onHeartbeat(from, beat);
+      case ClusterMessage.Heartbeat _ -> {}
+      case ClusterMessage.Install install -> install(from, install.roster(), isSameCluster);
+      case ClusterMessage.Probe _ -> formation.onProbe(from);
+      case ClusterMessage.ProbeReply reply ->
+          formation.onProbeReply(from, envelope.cluster(), reply);
+      case ClusterMessage.JoinRequest _ -> join.onRequest(from);
+      case ClusterMessage.JoinOffer offer -> join.onOffer(from, offer);
+      case ClusterMessage.JoinRefused refusal -> join.refused(from, refusal);
+      case ClusterMessage.JoinReady ready -> join.ready(from, ready.cluster());
     }
     join.tick();
   }

@@ -161,27 +161,30 @@ record PaxosProposer(ClusterContext ctx, RosterInstaller installer) {
   }
 
   void receive(ClusterMember from, ClusterMessage.Paxos message) {
-    if (message instanceof ClusterMessage.Prepare prepare) {
-      note(prepare.attempt());
-      if (!from.id().equals(ctx.self.id())) {
-        ctx.nextRoundAt = Math.max(ctx.nextRoundAt, ctx.now + YIELD_MILLIS);
+    switch (message) {
+      case ClusterMessage.Prepare prepare -> {
+        note(prepare.attempt());
+        if (!from.id().equals(ctx.self.id())) {
+          ctx.nextRoundAt = Math.max(ctx.nextRoundAt, ctx.now + YIELD_MILLIS);
+        }
+        answer(from, prepare, ctx.acceptor.prepare(prepare, voted(), offer()));
       }
-      answer(from, prepare, ctx.acceptor.prepare(prepare, voted(), offer()));
-    } else if (message instanceof ClusterMessage.Accept accept) {
-      note(accept.attempt());
-      answer(from, accept, ctx.acceptor.accept(accept, voted()));
-      ctx.acceptedAt = ctx.acceptor.accepted().isPresent() ? ctx.now : Long.MAX_VALUE;
-    } else if (message instanceof ClusterMessage.Promise promise) {
-      proceed(round -> round.promised(from.id(), promise));
-    } else if (message instanceof ClusterMessage.Accepted accepted) {
-      proceed(round -> round.accepted(from.id(), accepted));
-    } else if (message instanceof ClusterMessage.Refused refused) {
-      refused(from, refused);
-    } else if (message instanceof ClusterMessage.Agreed agreed
-        && agreed.version() == ctx.acceptor.next()
-        && ctx.roster().validate(agreed.change()).isEmpty()) {
-      installer.next(ctx.roster().with(agreed.change(), agreed.floor()));
-      ctx.nextRoundAt = ctx.now + ctx.random.nextInt(JITTER_MILLIS);
+      case ClusterMessage.Accept accept -> {
+        note(accept.attempt());
+        answer(from, accept, ctx.acceptor.accept(accept, voted()));
+        ctx.acceptedAt = ctx.acceptor.accepted().isPresent() ? ctx.now : Long.MAX_VALUE;
+      }
+      case ClusterMessage.Promise promise -> proceed(round -> round.promised(from.id(), promise));
+      case ClusterMessage.Accepted accepted ->
+          proceed(round -> round.accepted(from.id(), accepted));
+      case ClusterMessage.Refused refused -> refused(from, refused);
+      case ClusterMessage.Agreed agreed -> {
+        if (agreed.version() == ctx.acceptor.next()
+            && ctx.roster().validate(agreed.change()).isEmpty()) {
+          installer.next(ctx.roster().with(agreed.change(), agreed.floor()));
+          ctx.nextRoundAt = ctx.now + ctx.random.nextInt(JITTER_MILLIS);
+        }
+      }
     }
   }
 

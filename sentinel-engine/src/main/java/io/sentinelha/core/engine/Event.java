@@ -98,15 +98,26 @@ public sealed interface Event
   /**
    * An event of a link. The attempt number distinguishes its current connection from earlier ones.
    */
-  interface OfConnection {
+  sealed interface OfConnection {
     LinkId link();
 
     long attempt();
   }
 
+  /** The reply to a {@link LinkRequest}. */
+  sealed interface Reply extends OfConnection {}
+
+  /** A reply that only a data node sends. */
+  sealed interface OfNode extends Reply {}
+
   /** A reply that concerns one of the masters that share a link to a peer. */
-  interface OfMaster extends OfConnection {
+  sealed interface OfMaster extends Reply {
     long masterId();
+  }
+
+  /** A command of an operator or a peer, which the engine answers. */
+  sealed interface Request {
+    long requestId();
   }
 
   /** A connection is open; {@code localHost} is the address to announce in hellos on it. */
@@ -146,7 +157,7 @@ public sealed interface Event
   // Replies to requests.
 
   /** The answer to {@link LinkRequest.Ping}. */
-  record PingAnswered(LinkId link, long attempt, PingReply reply) implements Event, OfConnection {}
+  record PingAnswered(LinkId link, long attempt, PingReply reply) implements Event, Reply {}
 
   enum PingReply {
     PONG,
@@ -165,8 +176,7 @@ public sealed interface Event
   }
 
   /** The answer to {@link LinkRequest.Info}; empty when it was an error. */
-  record InfoAnswered(LinkId link, long attempt, Optional<NodeInfo> info)
-      implements Event, OfConnection {}
+  record InfoAnswered(LinkId link, long attempt, Optional<NodeInfo> info) implements Event, Reply {}
 
   /** The answer to {@link LinkRequest.Hello}. */
   record HelloAnswered(LinkId link, long attempt, long masterId, boolean accepted)
@@ -187,54 +197,52 @@ public sealed interface Event
 
   /** The answer to {@link LinkRequest.ChangeRole}; {@code error} is empty on success. */
   record RoleChangeAnswered(LinkId link, long attempt, Optional<String> error)
-      implements Event, OfConnection {}
+      implements Event, OfNode {}
 
   /** The answer to {@link LinkRequest.KillScript}. */
-  record KillScriptAnswered(LinkId link, long attempt) implements Event, OfConnection {}
+  record KillScriptAnswered(LinkId link, long attempt) implements Event, OfNode {}
 
   /** The answer to {@link LinkRequest.ReadFileSettings}; empty when it was an error. */
   record FileSettingsRead(LinkId link, long attempt, Optional<FileSettings> settings)
-      implements Event, OfConnection {}
+      implements Event, OfNode {}
 
   /** The answer to {@link LinkRequest.RewriteFile}. */
   record FileRewriteAnswered(LinkId link, long attempt, boolean isRefused)
-      implements Event, OfConnection {}
+      implements Event, OfNode {}
 
   /** The answer to {@link LinkRequest.ReadGuard}; empty when it was an error. */
-  record GuardRead(LinkId link, long attempt, Optional<Guard> guard)
-      implements Event, OfConnection {}
+  record GuardRead(LinkId link, long attempt, Optional<Guard> guard) implements Event, OfNode {}
 
   /** The answer to {@link LinkRequest.SetEvictionPolicy}. The next INFO shows the outcome. */
-  record EvictionPolicySet(LinkId link, long attempt) implements Event, OfConnection {}
+  record EvictionPolicySet(LinkId link, long attempt) implements Event, OfNode {}
 
   /** The answer to {@link LinkRequest.ReadConfig}; no settings when it was an error. */
   record ConfigRead(LinkId link, long attempt, String pattern, List<ServerSetting> settings)
-      implements Event, OfConnection {}
+      implements Event, OfNode {}
 
   /** The answer to {@link LinkRequest.SetConfig}. A later reading shows whether it took effect. */
-  record ConfigChanged(LinkId link, long attempt) implements Event, OfConnection {}
+  record ConfigChanged(LinkId link, long attempt) implements Event, OfNode {}
 
   /** The answer to {@link LinkRequest.SaveConfig}. */
-  record ConfigSaved(LinkId link, long attempt, boolean isSaved) implements Event, OfConnection {}
+  record ConfigSaved(LinkId link, long attempt, boolean isSaved) implements Event, OfNode {}
 
   /** The answer to {@link LinkRequest.DisconnectReplicas}. */
-  record ReplicasDisconnected(LinkId link, long attempt) implements Event, OfConnection {}
+  record ReplicasDisconnected(LinkId link, long attempt) implements Event, OfNode {}
 
   /** The answer to {@link LinkRequest.SetGuard}. */
   record GuardAnswered(LinkId link, long attempt, Optional<String> error)
-      implements Event, OfConnection {}
+      implements Event, OfNode {}
 
   /** The answer to {@link LinkRequest.CloseBarriers}; with an error, some may still be open. */
   record BarriersClosed(LinkId link, long attempt, Optional<String> error)
-      implements Event, OfConnection {}
+      implements Event, OfNode {}
 
   /** The answer to {@link LinkRequest.PauseWrites}. */
-  record WritesPaused(LinkId link, long attempt, Optional<String> error)
-      implements Event, OfConnection {}
+  record WritesPaused(LinkId link, long attempt, Optional<String> error) implements Event, OfNode {}
 
   /** The answer to a lossless protocol request; the epoch is 0 if no failover depends on it. */
   record ProtocolAnswered(LinkId link, long attempt, long epoch, Optional<String> error)
-      implements Event, OfConnection {}
+      implements Event, OfNode {}
 
   // Messages from peers and servers.
 
@@ -296,7 +304,7 @@ public sealed interface Event
 
   /** The answer to {@link LinkRequest.RemoveMember}. */
   record MemberRemoved(LinkId link, long attempt, Optional<String> error)
-      implements Event, OfConnection {}
+      implements Event, OfNode {}
 
   /** The cluster has agreed on the voters. */
   record Voters(Electorate electorate) implements Event {}
@@ -311,23 +319,24 @@ public sealed interface Event
 
   // Commands. Each is answered by one Answer effect with the same request id.
 
-  record Monitor(long requestId, String name, Endpoint address, int quorum) implements Event {}
+  record Monitor(long requestId, String name, Endpoint address, int quorum)
+      implements Event, Request {}
 
-  record Remove(long requestId, String name) implements Event {}
+  record Remove(long requestId, String name) implements Event, Request {}
 
   /** SENTINEL SET, with option names and values as received. */
-  record Set(long requestId, String name, List<String> options) implements Event {}
+  record Set(long requestId, String name, List<String> options) implements Event, Request {}
 
   /** SENTINEL RESET: forget the replicas, peers and failover state of these masters. */
-  record Reset(long requestId, List<String> names) implements Event {}
+  record Reset(long requestId, List<String> names) implements Event, Request {}
 
-  record ForceFailover(long requestId, String name) implements Event {}
+  record ForceFailover(long requestId, String name) implements Event, Request {}
 
   /** A forced failover after which this node is the master, and all others copy its data. */
-  record KeepCopy(long requestId, String name, Endpoint node) implements Event {}
+  record KeepCopy(long requestId, String name, Endpoint node) implements Event, Request {}
 
   /** A forced failover that first pauses writes, and is aborted if it would lose any. */
-  record HandOver(long requestId, String name) implements Event {}
+  record HandOver(long requestId, String name) implements Event, Request {}
 
   /**
    * A planned failover that needs a majority and either loses no write or is aborted.
@@ -336,7 +345,7 @@ public sealed interface Event
    * @param timeoutMillis writes resume after this time at the latest
    */
   record Switchover(long requestId, String name, Optional<Endpoint> to, long timeoutMillis)
-      implements Event {}
+      implements Event, Request {}
 
   /**
    * Pause or resume automatic failover of a master. It also comes from peers, and at startup for
@@ -348,7 +357,7 @@ public sealed interface Event
    */
   record PauseFailovers(
       long requestId, String name, long millis, long wall, long stamp, String reason)
-      implements Event {}
+      implements Event, Request {}
 
   /**
    * Remove a replica or a supervisor from a group, on all supervisors.
@@ -357,10 +366,11 @@ public sealed interface Event
    * @param wall the present time in milliseconds since 1970
    */
   record RemoveNode(long requestId, String name, Removal.Kind kind, String subject, long wall)
-      implements Event {}
+      implements Event, Request {}
 
   /** A peer sends all removals that it knows of. */
-  record RemovalsTold(long requestId, String name, List<Removal> removals) implements Event {}
+  record RemovalsTold(long requestId, String name, List<Removal> removals)
+      implements Event, Request {}
 
   record ProxyReported(String name, ProxyState.Status status) implements Event {}
 
@@ -392,27 +402,29 @@ public sealed interface Event
    *     StandbyView#version}
    */
   record ChangeGroupRole(long requestId, String name, GroupRole.Kind kind, long version)
-      implements Event {}
+      implements Event, Request {}
 
   /** An operator is about to give up the group's data for that of this source. */
-  record ConsentGiven(long requestId, String name, DiscardConsent consent) implements Event {}
+  record ConsentGiven(long requestId, String name, DiscardConsent consent)
+      implements Event, Request {}
 
   /** A peer sends its summary of a group, and asks for this supervisor's. */
-  record SummaryReceived(long requestId, String name, GroupSummary summary) implements Event {}
+  record SummaryReceived(long requestId, String name, GroupSummary summary)
+      implements Event, Request {}
 
   /** A peer asks for this supervisor's record of a group's copies. */
-  record CopiesAsked(long requestId, String name) implements Event {}
+  record CopiesAsked(long requestId, String name) implements Event, Request {}
 
   /** A peer sends its role record. */
-  record RoleTold(long requestId, String name, RoleRecord record) implements Event {}
+  record RoleTold(long requestId, String name, RoleRecord record) implements Event, Request {}
 
   /** Have the proxies hold their clients for this long, or until the next configuration. */
-  record HoldProxies(long requestId, String name, long millis) implements Event {}
+  record HoldProxies(long requestId, String name, long millis) implements Event, Request {}
 
   /** The volumes of a group's nodes show a configuration that this supervisor lacks. */
-  record RestoreGroup(long requestId, String name, RestoredGroup group) implements Event {}
+  record RestoreGroup(long requestId, String name, RestoredGroup group) implements Event, Request {}
 
-  record FlushConfig(long requestId) implements Event {}
+  record FlushConfig(long requestId) implements Event, Request {}
 
   /** SENTINEL CONFIG SET: changes the values that are present; an empty string unsets. */
   record ChangeIdentity(
@@ -423,13 +435,13 @@ public sealed interface Event
       Optional<String> peerPassword,
       Optional<Boolean> resolvesNames,
       Optional<Boolean> announcesNames)
-      implements Event {}
+      implements Event, Request {}
 
-  record Retune(long requestId, Map<TunablePeriod, Long> periods) implements Event {}
+  record Retune(long requestId, Map<TunablePeriod, Long> periods) implements Event, Request {}
 
   /** SENTINEL SIMULATE-FAILURE: exit at these points of the next failover. */
   record SimulateFailure(long requestId, boolean afterElection, boolean afterPromotion)
-      implements Event {}
+      implements Event, Request {}
 
   /** Before a status query: request INFO from nodes whose last one is older than this. */
   record Refresh(String name, long oldestMillis) implements Event {}

@@ -27,20 +27,19 @@ public record FailoverStages(EngineContext ctx, MonitoredMaster master, ModeStep
   private void step() {
     if (new WritePause(ctx, master).hasExpired()) {
       new FailoverAbort(ctx, master).undo();
-    } else if (master.failover() instanceof Draining draining) {
-      new MasterDrain(ctx, master).run(draining);
-    } else if (master.failover() instanceof Selecting selecting) {
-      new SelectionStage(ctx, master).run(selecting, mode);
-
-    } else if (master.failover() instanceof SendingPromotion sending) {
-      new ReplicaPromotion(ctx, master).sendWhenConnected(sending);
-    } else if (master.failover() instanceof AwaitingPromotion awaiting) {
-      new ReplicaPromotion(ctx, master).await(awaiting);
-    } else if (master.failover() instanceof Reconfiguring reconfiguring) {
-      new ReplicaReconfiguration(ctx, master).run(reconfiguring);
-    } else {
-      Failover stage = master.failover();
-      master.protocolListeners().forEach(listener -> listener.runStage(stage));
+      return;
+    }
+    Failover stage = master.failover();
+    switch (stage) {
+      case Draining draining -> new MasterDrain(ctx, master).run(draining);
+      case Selecting selecting -> new SelectionStage(ctx, master).run(selecting, mode);
+      case SendingPromotion sending -> new ReplicaPromotion(ctx, master).sendWhenConnected(sending);
+      case AwaitingPromotion awaiting -> new ReplicaPromotion(ctx, master).await(awaiting);
+      case Reconfiguring reconfiguring ->
+          new ReplicaReconfiguration(ctx, master).run(reconfiguring);
+      case Failover.FencingServers _, Failover.Promising _, Failover.Committing _ ->
+          master.protocolListeners().forEach(listener -> listener.runStage(stage));
+      case Failover.Idle _, Failover.Electing _ -> {}
     }
   }
 }

@@ -55,9 +55,9 @@ record NodeEvents(
         node.link.receivedOnPubsub(ctx.now);
         new Switchover(ctx, master).handOver(node, e.farewell());
       }
-      default -> {
+      case Event.Reply e -> {
         node.link.answered();
-        replied(event);
+        replied(e);
       }
     }
   }
@@ -73,7 +73,7 @@ record NodeEvents(
     master.scheduleEvaluation();
   }
 
-  private void replied(Event.OfConnection event) {
+  private void replied(Event.Reply event) {
     switch (event) {
       case Event.PingAnswered e -> pingAnswered(e.reply());
       case Event.HelloAnswered e -> {
@@ -108,7 +108,23 @@ record NodeEvents(
         node.pause.answered(e.error(), ctx.now);
         new MasterDrain(ctx, master).answered(node, e.error());
       }
-      default -> master.protocolListeners().forEach(listener -> listener.nodeReplied(node, event));
+      case Event.ProtocolAnswered _,
+          Event.MemberRemoved _,
+          Event.FileSettingsRead _,
+          Event.FileRewriteAnswered _,
+          Event.BarriersClosed _ ->
+          master.protocolListeners().forEach(listener -> listener.nodeReplied(node, event));
+      case Event.KillScriptAnswered _,
+          Event.GuardAnswered _,
+          Event.EvictionPolicySet _,
+          Event.ConfigChanged _,
+          Event.ConfigSaved _,
+          Event.ReplicasDisconnected _ -> {
+        // A later reading shows whether the request took effect.
+      }
+      case Event.OfMaster _ -> {
+        // No other such request goes to a data node.
+      }
     }
   }
 

@@ -43,9 +43,8 @@ record OperatorCommands(EngineContext ctx, MasterRegistry registry) {
 
   private static final String NO_SUCH_MASTER = "ERR No such master with that name";
 
-  void execute(Event event) {
+  void execute(Event.Request event) {
     switch (event) {
-      case Event.Started _ -> start();
       case Event.Monitor e -> monitor(e);
       case Event.Remove e -> remove(e);
       case Event.Set e -> set(e);
@@ -89,10 +88,6 @@ record OperatorCommands(EngineContext ctx, MasterRegistry registry) {
         ctx.crashAfterPromotion = e.afterPromotion();
         ctx.answer(e.requestId(), EngineReply.OK);
       }
-      case Event.LookedUp e -> lookedUp(e);
-      case Event.Refresh e -> refresh(e);
-      case Event.Voters e -> voters(e.electorate());
-      default -> throw new AssertionError("no handler for " + event);
     }
   }
 
@@ -126,7 +121,7 @@ record OperatorCommands(EngineContext ctx, MasterRegistry registry) {
     ctx.answerWhenSaved(command.requestId());
   }
 
-  private void start() {
+  void start() {
     ctx.tilt.started(ctx.now);
     resetDownTimers();
     registry.masters().forEach(OperatorCommands::announceMonitored);
@@ -195,7 +190,7 @@ record OperatorCommands(EngineContext ctx, MasterRegistry registry) {
     master.scheduleEvaluation();
   }
 
-  private void refresh(Event.Refresh request) {
+  void refresh(Event.Refresh request) {
     registry
         .master(request.name())
         .ifPresent(master -> {
@@ -268,7 +263,7 @@ record OperatorCommands(EngineContext ctx, MasterRegistry registry) {
   }
 
   /** Stores a lookup result, and polls the masters whose INFO or hellos contained the name. */
-  private void lookedUp(Event.LookedUp result) {
+  void lookedUp(Event.LookedUp result) {
     Optional<String> address = result.address();
     ctx.names.lookedUp(result.name(), address);
     Endpoint former = ctx.names.resolve(new Endpoint(result.name(), 0));
@@ -342,7 +337,7 @@ record OperatorCommands(EngineContext ctx, MasterRegistry registry) {
   }
 
   /** Applies a new member list. Earlier members may have held elections up to its floor epoch. */
-  private void voters(Electorate electorate) {
+  void voters(Electorate electorate) {
     Optional<Electorate> before = ctx.electorate;
     boolean others = Electorate.versionOf(before) != electorate.version();
     ctx.electorate = Optional.of(electorate);

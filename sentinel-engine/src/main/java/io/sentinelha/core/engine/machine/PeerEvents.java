@@ -16,70 +16,84 @@ import io.sentinelha.core.engine.standby.ModeRecords;
 record PeerEvents(EngineContext ctx, MasterRegistry registry, PeerSupervisor peer) {
 
   void handle(Event.OfConnection event) {
-    if (event instanceof Event.ChannelOpened e) {
-      peer.link.opened(e.kind(), e.localHost());
-      peer.connectionRenewed();
-      registry
-          .mastersOf(peer)
-          .forEach(m -> m.stateOf(peer).ifPresent(PeerState::connectionRenewed));
-      scheduleEvaluations();
-    } else if (event instanceof Event.ChannelClosed e) {
-      peer.link.closed(e.kind(), e.cause());
-      scheduleEvaluations();
-    } else {
-      peer.link.answered();
-      replied(event);
+    switch (event) {
+      case Event.ChannelOpened e -> {
+        peer.link.opened(e.kind(), e.localHost());
+        peer.connectionRenewed();
+        registry
+            .mastersOf(peer)
+            .forEach(m -> m.stateOf(peer).ifPresent(PeerState::connectionRenewed));
+        scheduleEvaluations();
+      }
+      case Event.ChannelClosed e -> {
+        peer.link.closed(e.kind(), e.cause());
+        scheduleEvaluations();
+      }
+      case Event.Reply e -> {
+        peer.link.answered();
+        replied(e);
+      }
+      case Event.HelloHeard _, Event.HelloRequested _, Event.PrimaryLeaves _ -> {
+        // A link to a peer has no subscription.
+      }
     }
   }
 
-  private void replied(Event.OfConnection event) {
-    if (event instanceof Event.PingAnswered e) {
-      peer.link.pingAnswered(ctx.now, e.reply());
-      for (MonitoredMaster master : registry.mastersOf(peer)) {
-        master.heartbeatAnswered(
-            peer.link, master.stateOf(peer).filter(PeerState::isDown).isPresent());
+  private void replied(Event.Reply event) {
+    switch (event) {
+      case Event.PingAnswered e -> {
+        peer.link.pingAnswered(ctx.now, e.reply());
+        for (MonitoredMaster master : registry.mastersOf(peer)) {
+          master.heartbeatAnswered(
+              peer.link, master.stateOf(peer).filter(PeerState::isDown).isPresent());
+        }
+        if (peer.link.isBacklogged()) {
+          scheduleEvaluations();
+        }
       }
-      if (peer.link.isBacklogged()) {
-        scheduleEvaluations();
+      case Event.InfoAnswered e -> {
+        peer.isSentinelHa = e.info().map(NodeInfo::isOurKind).orElse(false);
+        peer.isRedisSentinel = !peer.isSentinelHa;
+        peer.hasNoMemberList = e.info().filter(info -> !info.isInCluster()).isPresent();
+        peer.abstains = e.info().map(NodeInfo::abstains).orElse(false);
+        peer.zone = e.info().map(NodeInfo::zone).orElse(peer.zone);
+        for (MonitoredMaster master : registry.mastersOf(peer)) {
+          master.protocolListeners().forEach(listener -> listener.peerReplied(peer, e));
+          master.viewChanged();
+        }
       }
-    } else if (event instanceof Event.InfoAnswered e) {
-      peer.isSentinelHa = e.info().map(NodeInfo::isOurKind).orElse(false);
-      peer.isRedisSentinel = !peer.isSentinelHa;
-      peer.hasNoMemberList = e.info().filter(info -> !info.isInCluster()).isPresent();
-      peer.abstains = e.info().map(NodeInfo::abstains).orElse(false);
-      peer.zone = e.info().map(NodeInfo::zone).orElse(peer.zone);
-      for (MonitoredMaster master : registry.mastersOf(peer)) {
-        master.protocolListeners().forEach(listener -> listener.peerReplied(peer, e));
-        master.viewChanged();
-      }
-    } else if (event instanceof Event.OfMaster e) {
       // The master may have been removed since the request.
-      registry
-          .master(e.masterId())
-          .ifPresent(m -> m.stateOf(peer).ifPresent(s -> replied(m, s, e)));
+      case Event.OfMaster e ->
+          registry
+              .master(e.masterId())
+              .ifPresent(m -> m.stateOf(peer).ifPresent(s -> replied(m, s, e)));
+      case Event.OfNode _ -> {
+        // No such request goes to a peer.
+      }
     }
   }
 
   private void replied(MonitoredMaster master, PeerState state, Event.OfMaster event) {
-    if (event instanceof Event.HelloAnswered) {
-      master.heartbeatAnswered(peer.link, false);
-      master.wakeBy(state.hello.answered(ctx, PollIntervals.helloToPeer(ctx, peer.references())));
-    } else if (event instanceof Event.IsDownAnswered e) {
-      new VoteHandler(ctx, registry).answered(master, state, e);
-    } else if (event instanceof Event.RoleAnswered e) {
-      new ModeRecords(ctx, master).answered(state, e);
-    } else if (event instanceof Event.SummaryAnswered e) {
-      master.protocolListeners().forEach(listener -> listener.peerReplied(peer, e));
-    } else if (event instanceof Event.CopiesAnswered e) {
-      new CopyQueries(ctx, master).answered(state, e.report());
-    } else if (event instanceof Event.IsDownFailed) {
-      state.queryEnded();
-    } else if (event instanceof Event.FailoversPaused e && e.accepted()) {
-      state.pause.confirmed(e.stamp());
-      master.scheduleEvaluation();
-    } else if (event instanceof Event.RemovalsAnswered e && e.accepted()) {
-      state.removals.confirmed(e.revision());
-      master.scheduleEvaluation();
+    switch (event) {
+      case Event.HelloAnswered _ -> {
+        master.heartbeatAnswered(peer.link, false);
+        master.wakeBy(state.hello.answered(ctx, PollIntervals.helloToPeer(ctx, peer.references())));
+      }
+      case Event.IsDownAnswered e -> new VoteHandler(ctx, registry).answered(master, state, e);
+      case Event.RoleAnswered e -> new ModeRecords(ctx, master).answered(state, e);
+      case Event.SummaryAnswered e ->
+          master.protocolListeners().forEach(listener -> listener.peerReplied(peer, e));
+      case Event.CopiesAnswered e -> new CopyQueries(ctx, master).answered(state, e.report());
+      case Event.IsDownFailed _ -> state.queryEnded();
+      case Event.FailoversPaused e when e.accepted() -> {
+        state.pause.confirmed(e.stamp());
+        master.scheduleEvaluation();
+      }
+      case Event.RemovalsAnswered e when e.accepted() -> {
+        state.removals.confirmed(e.revision());
+        master.scheduleEvaluation();
+      }
+      case Event.FailoversPaused _, Event.RemovalsAnswered _ -> {}
     }
   }
 

@@ -17,6 +17,7 @@ import io.sentinelha.core.engine.standby.LinkWatch;
 import io.sentinelha.core.engine.watch.HelloHandler;
 import io.sentinelha.quorum.Epoch;
 import java.util.List;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
@@ -122,33 +123,32 @@ public final class SupervisorEngine {
   }
 
   private void dispatch(Event event) {
-    if (event instanceof Event.OfConnection e) {
-      dispatchToLink(e);
-    } else if (event instanceof Event.Heard e) {
-      ctx.loopLag.caughtUpTo(e.until());
-    } else if (event instanceof Event.HelloTold e) {
-      new HelloHandler(ctx, registry).receive(e.payload());
-    } else if (event instanceof Event.IsDownAsked e) {
-      new VoteHandler(ctx, registry).asked(e);
-    } else if (event instanceof Event.ProxyReported e) {
-      registry.master(e.name()).ifPresent(master -> new ProxyCoordinator(ctx, master).reported(e));
-    } else if (event instanceof Event.ProxyProgressed e) {
-      registry
-          .master(e.name())
-          .ifPresent(master -> new ProxyCoordinator(ctx, master).progressed(e));
-    } else if (event instanceof Event.ProxyCounts e) {
-      registry.master(e.name()).ifPresent(master -> new ProxyCoordinator(ctx, master).counts(e));
-    } else if (event instanceof Event.ProxyLeft e) {
-      registry.master(e.name()).ifPresent(master -> new ProxyCoordinator(ctx, master).left(e.id()));
-    } else if (event instanceof Event.LinkReported e) {
-      registry.master(e.name()).ifPresent(master -> new LinkWatch(ctx, master).reported(e));
-    } else if (event instanceof Event.Saved e) {
-      new SaveResultHandler(ctx, registry).done(e);
-    } else if (event instanceof Event.SaveFailed e) {
-      new SaveResultHandler(ctx, registry).failed(e);
-    } else if (!(event instanceof Event.Tick)) {
-      new OperatorCommands(ctx, registry).execute(event);
+    OperatorCommands commands = new OperatorCommands(ctx, registry);
+    switch (event) {
+      case Event.OfConnection e -> dispatchToLink(e);
+      case Event.Tick _ -> {}
+      case Event.Heard e -> ctx.loopLag.caughtUpTo(e.until());
+      case Event.HelloTold e -> new HelloHandler(ctx, registry).receive(e.payload());
+      case Event.IsDownAsked e -> new VoteHandler(ctx, registry).asked(e);
+      case Event.ProxyReported e -> proxiesOf(e.name()).ifPresent(proxies -> proxies.reported(e));
+      case Event.ProxyProgressed e ->
+          proxiesOf(e.name()).ifPresent(proxies -> proxies.progressed(e));
+      case Event.ProxyCounts e -> proxiesOf(e.name()).ifPresent(proxies -> proxies.counts(e));
+      case Event.ProxyLeft e -> proxiesOf(e.name()).ifPresent(proxies -> proxies.left(e.id()));
+      case Event.LinkReported e ->
+          registry.master(e.name()).ifPresent(master -> new LinkWatch(ctx, master).reported(e));
+      case Event.Saved e -> new SaveResultHandler(ctx, registry).done(e);
+      case Event.SaveFailed e -> new SaveResultHandler(ctx, registry).failed(e);
+      case Event.Started _ -> commands.start();
+      case Event.LookedUp e -> commands.lookedUp(e);
+      case Event.Refresh e -> commands.refresh(e);
+      case Event.Voters e -> commands.voters(e.electorate());
+      case Event.Request e -> commands.execute(e);
     }
+  }
+
+  private Optional<ProxyCoordinator> proxiesOf(String name) {
+    return registry.master(name).map(master -> new ProxyCoordinator(ctx, master));
   }
 
   /** Drops the events of an earlier connection or a removed node. */
