@@ -46,6 +46,12 @@ record CommandSender(CommandBatcher batcher, Map<String, String> renamed, NodeEr
     list(answer -> {}, name, arguments);
   }
 
+  /** Sends a command of whose reply only the error, if any, matters. */
+  void send(List<String> argv, Consumer<Optional<String>> then) {
+    String[] arguments = argv.subList(1, argv.size()).toArray(String[]::new);
+    list(answer -> then.accept(answer.error()), argv.get(0), arguments);
+  }
+
   /** Sends an optional command; an error is not logged. */
   void query(List<String> argv, Consumer<Answer<List<String>>> then) {
     String[] arguments = argv.stream().skip(1).toArray(String[]::new);
