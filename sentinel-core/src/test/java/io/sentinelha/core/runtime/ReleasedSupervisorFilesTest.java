@@ -17,6 +17,8 @@ import io.sentinelha.quorum.history.ReplicationPosition;
 import io.sentinelha.quorum.standby.Generations;
 import io.sentinelha.quorum.standby.GroupRole;
 import io.sentinelha.quorum.standby.StandbyMemory;
+import io.sentinelha.quorum.stock.ReplicaSetRecord;
+import io.sentinelha.quorum.stock.ServerSet;
 import io.sentinelha.quorum.stock.Succession;
 import io.sentinelha.quorum.view.Position;
 import io.sentinelha.testkit.TestResources;
@@ -105,6 +107,34 @@ final class ReleasedSupervisorFilesTest {
     assertThat(open(file).config().state()).isEqualTo(state);
   }
 
+  /** The master at port 6379 was killed, and left the replica set after the failover. */
+  @Test
+  void aLosslessGroupOfRedisKeepsItsReplicaSet() throws Exception {
+    String former = "f4a2c91545a1cf7bea303cfa460303553e47c213";
+    String present = "2137a576f9f14ae9be8825877a52f2712838e9c3";
+    ServerSet remaining = new ServerSet(List.of("127.0.0.1:6380", "127.0.0.1:6381"), 1);
+    Path file = copy("1.5.0-redis");
+    ConfigFile opened = open(file);
+    DurableState state = opened.config().state();
+    StockMemory memory = state.primaries().get(0).stock();
+
+    assertThat(memory.vouches()).isTrue();
+    assertThat(memory.witnesses()).hasSize(3).contains("2765d214f931cd1e9089ab078a231cc54bf93cb0");
+    assertThat(memory.forks().forkOf(present)).contains(new Fork(former, present, 3669));
+    assertThat(memory.succession())
+        .contains(new Succession(2, ReplicationPosition.at(present, 3669), List.of(former), true));
+    assertThat(memory.replicaSet())
+        .contains(
+            new ReplicaSetRecord(
+                2, "fb8cf32cd704ee3d6a44a6ddc758b84e0e4e49ec", remaining, remaining));
+
+    ConfigFileStateStore store = new ConfigFileStateStore(opened);
+    store.open();
+    store.save(state, true);
+    store.close();
+    assertThat(open(file).config().state()).isEqualTo(state);
+  }
+
   /** These files are of a standby whose source had switched over once. */
   @Test
   void aStandbysRoleOpensAndStaysReadableForItsReleaseBesideNewMarks() throws Exception {
@@ -159,8 +189,14 @@ final class ReleasedSupervisorFilesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"1.1.0", "1.2.0", "1.3.0", "1.4.0"})
-  void theHistoryOpens(String release) throws Exception {
+  @CsvSource({
+    "1.1.0, switched, kept",
+    "1.2.0, switched, kept",
+    "1.3.0, switched, kept",
+    "1.4.0, switched, kept",
+    "1.5.0-redis, kept, switched"
+  })
+  void theHistoryOpens(String release, String second, String first) throws Exception {
     HistoryStore store = new HistoryStore(open(copy(release)).history());
 
     try (FailoverHistory history = new FailoverHistory(store, () -> 0, Bounds.DEFAULT)) {
@@ -168,7 +204,7 @@ final class ReleasedSupervisorFilesTest {
 
       assertThat(history.list("mymaster", 10))
           .extracting(record -> record.get("id") + " " + record.get("outcome"))
-          .containsExactly("mymaster:2 switched", "mymaster:1 kept");
+          .containsExactly("mymaster:2 " + second, "mymaster:1 " + first);
     }
   }
 }
