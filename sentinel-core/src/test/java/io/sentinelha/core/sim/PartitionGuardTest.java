@@ -206,6 +206,48 @@ final class PartitionGuardTest extends StockScenario {
     assertNeverGuarded(master());
   }
 
+  /** Each is recreated with another address and ID, as by a deployment without a volume. */
+  private void replacePeers() {
+    for (int peer = 2; peer <= 3; peer++) {
+      world.supervisor(peer).kill();
+      world.begin(world.addSupervisor(SETTINGS));
+      world.run(15_000);
+    }
+    assertThat(world.supervisor(1).master(SimulationRun.MASTER).peers()).hasSize(4);
+  }
+
+  @Test
+  void replacedSupervisorsCauseNoGuard() {
+    start(1, SETTINGS);
+    replacePeers();
+    killReplicas();
+    world.supervisor(5).kill();
+
+    assertNeverGuarded(master());
+  }
+
+  @Test
+  void replacedSupervisorsPreventNoGuard() {
+    start(1, SETTINGS);
+    replacePeers();
+
+    loseOtherMachines();
+  }
+
+  /** As by a peer that lists fewer supervisors, and so reaches a majority. */
+  @Test
+  void aGuardThatIsLiftedAtOnceIsNotSetAgain() {
+    start(2, SETTINGS);
+    killReplicas();
+    killPeers();
+    world.runUntil("the guard is set", () -> master().guard().isOn(), LONG_MILLIS);
+    world.run(50);
+
+    master().setGuard(Guard.OFF);
+
+    assertNeverGuarded(master());
+  }
+
   @Test
   void peersThatReachTheMasterCountAsReached() {
     start(2, SETTINGS);

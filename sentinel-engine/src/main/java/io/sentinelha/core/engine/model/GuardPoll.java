@@ -15,6 +15,9 @@ public final class GuardPoll {
   /** Whether the node last reported the partition guard. */
   public boolean hasPartitionMark;
 
+  /** When this supervisor last tried to set the partition guard. */
+  public long markedAt = EngineTime.NEVER;
+
   public void readAgain() {
     readAt = EngineTime.NEVER;
   }

@@ -76,10 +76,22 @@ public record PartitionGuard(EngineContext ctx, MonitoredMaster master) {
     }
     List<ServerSetting> toSet = found.toSet();
     if (!toSet.isEmpty() && needsGuard(node)) {
-      node.send(new LinkRequest.SetConfig(toSet, false));
+      setMark(node, toSet);
     } else if (found.isSet() && mayLift(node)) {
       // A demotion or an operator may have saved the mark.
       node.send(new LinkRequest.SetConfig(found.toLift(), true));
+    }
+  }
+
+  /**
+   * Reads the mark back at once. If a peer lifted it before the next reading, this supervisor would
+   * set it again and again.
+   */
+  private void setMark(DataNode node, List<ServerSetting> settings) {
+    if (node.guardPoll.markedAt < node.info().receivedAt()) {
+      node.guardPoll.markedAt = ctx.now;
+      node.send(new LinkRequest.SetConfig(settings, false));
+      node.send(new LinkRequest.ReadConfig(PartitionMark.PATTERN));
     }
   }
 
@@ -142,8 +154,27 @@ public record PartitionGuard(EngineContext ctx, MonitoredMaster master) {
 
   /** Whether the voters other than this supervisor and these peers are enough for a failover. */
   private boolean canOthersElect(Predicate<PeerState> isReached) {
-    long others = master.voters() - master.countVoters(true, isReached);
-    return others >= Math.max(Ballot.majority(master.voters()), master.settings().quorum());
+    long reached = master.countVoters(true, isReached);
+    long former = master.countVoters(false, isReached.negate().and(this::hadLeft));
+    // Supervisors that were replaced stay listed. One supervisor alone cannot tell that they were.
+    boolean reachesRest = reached > 1 && reached >= votesNeeded(master.voters() - (int) former);
+    return !reachesRest && master.voters() - reached >= votesNeeded(master.voters());
+  }
+
+  private int votesNeeded(int voters) {
+    return Math.max(Ballot.majority(voters), master.settings().quorum());
+  }
+
+  /** Whether the peer's hellos ended while a replica, which carries them, still answered. */
+  private boolean hadLeft(PeerState peer) {
+    return master.replicas().stream()
+        .anyMatch(r -> r.link.view().lastValidReply() > peer.silentSince() + helloValidMillis());
+  }
+
+  private long helloValidMillis() {
+    return Math.max(
+        master.settings().downAfterMillis(),
+        HELLO_PERIODS * ctx.tuning.of(TunablePeriod.PUBLISH_PERIOD) + Timings.WATCH_POLL);
   }
 
   /**
@@ -151,13 +182,9 @@ public record PartitionGuard(EngineContext ctx, MonitoredMaster master) {
    * when a partition heals, it arrives before the news of the failover.
    */
   private boolean confirmsMaster(PeerState peer) {
-    long validMillis =
-        Math.max(
-            master.settings().downAfterMillis(),
-            HELLO_PERIODS * ctx.tuning.of(TunablePeriod.PUBLISH_PERIOD) + Timings.WATCH_POLL);
     return peer.lastHelloAt != EngineTime.NEVER
         && !peer.configEpoch.isAfter(master.configEpoch)
-        && !ctx.isDue(peer.lastHelloAt + validMillis);
+        && !ctx.isDue(peer.lastHelloAt + helloValidMillis());
   }
 
   /** Whether the replica has named the master since it was last down. */
