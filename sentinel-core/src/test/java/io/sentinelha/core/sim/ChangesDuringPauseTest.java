@@ -106,6 +106,25 @@ final class ChangesDuringPauseTest {
   }
 
   @Test
+  void aHeldBackMasterGoesOnOnceAllReplicasHaveRestartedEmptyToo() {
+    restartInPause(StartupData.EMPTY, 100);
+    restartEmpty(world.data(2));
+    assertThat(master.isMaster()).isFalse();
+
+    restartEmpty(world.data(3));
+
+    assertThat(master.isMaster()).isTrue();
+    assertThat(world.servers()).allMatch(server -> server == master || server.isLinked());
+    assertThat(world.supervisor(1).master(MASTER).status()).isEqualTo("ok");
+  }
+
+  private void restartEmpty(SimulatedDataServer replica) {
+    replica.kill();
+    replica.restart(StartupData.EMPTY);
+    world.run(10_000);
+  }
+
+  @Test
   void aMasterWithAllItsDataGoesOn() {
     restartInPause(StartupData.DATA, 5_000);
     world.run(70_000);

@@ -3,12 +3,13 @@ package io.sentinelha.core.engine.failover;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MonitoredMaster;
+import java.util.OptionalLong;
 
 /**
  * Takes the role from a master that has restarted with less data than a replica, while a pause or a
  * cooldown keeps that replica from taking over. Without a role, the server keeps its data, but
- * takes no writes and serves no replica. That lasts until the failover, or until an operator
- * promotes the server again, which is how a restore is declared.
+ * takes no writes and serves no replica. That lasts until the failover, until the replicas are
+ * empty too, or until an operator promotes the server again, which is how a restore is declared.
  */
 public record OutdatedMaster(EngineContext ctx, MonitoredMaster master) {
 
@@ -23,6 +24,9 @@ public record OutdatedMaster(EngineContext ctx, MonitoredMaster master) {
     }
     if (node.isFenced()) {
       node.restartTracker.heldBack();
+      if (isFailoverPaused() && hasOnlyEmptyReplicas() && mayCommand(node)) {
+        new RoleCommands(ctx, master).reinstate(node);
+      }
     } else if (mustBeHeldBack(node) && mayCommand(node)) {
       new RoleCommands(ctx, master).detach(node);
     }
@@ -30,14 +34,32 @@ public record OutdatedMaster(EngineContext ctx, MonitoredMaster master) {
 
   /** The quorum must agree, or no failover could end the outage. */
   private boolean mustBeHeldBack(DataNode node) {
-    return master.isIdle()
-        && master.isObjectivelyDown()
+    return master.isObjectivelyDown()
         && !node.info().isReplica()
         && master.topology.hasLostData()
+        && isFailoverPaused();
+  }
+
+  private boolean isFailoverPaused() {
+    return master.isIdle()
         && new FailoverInhibitors(ctx, master)
             .restraint()
             .filter(restraint -> !restraint.isProtective())
             .isPresent();
+  }
+
+  /** Then no node has data to protect, and none can be a second master. */
+  private boolean hasOnlyEmptyReplicas() {
+    return !master.replicas().isEmpty()
+        && master.replicas().stream().allMatch(this::isEmptyReplica);
+  }
+
+  private boolean isEmptyReplica(DataNode node) {
+    return !node.isDown()
+        && node.link.isOpenSince(node.info().receivedAt())
+        && node.isReplicaOfMaster()
+        && !node.info().isLoading()
+        && node.info().keys().equals(OptionalLong.of(0));
   }
 
   /** Another supervisor's role change closes the connection, so the INFO must be from this one. */

@@ -65,6 +65,14 @@ public record RoleCommands(EngineContext ctx, MonitoredMaster master) {
     master.events.publish(EventName.FENCE, node);
   }
 
+  /** Gives the master the role that {@link #detach} has taken. */
+  void reinstate(DataNode node) {
+    node.send(new LinkRequest.ChangeRole(Optional.empty(), master.guardFor(node), true));
+    node.requestInfo();
+    node.roleRetry.sent(ctx.now);
+    master.events.publish(EventName.RESTORE_MASTER, node);
+  }
+
   private boolean isExposed(DataNode node, DataNode target) {
     return new GroupCopies(master).stateOf(node) == CopyState.SPARED
         && node != target
