@@ -63,6 +63,7 @@ public record ModeRecords(EngineContext ctx, MonitoredMaster master) {
   void remember(StandbyMemory memory) {
     if (!memory.equals(master.mode.memory)) {
       master.mode.memory = memory;
+      master.viewChanged();
       master.scheduleSave();
     }
   }
