@@ -13,15 +13,6 @@ public final class DoubleFormat {
 
   /** With 17 significant digits, as C's {@code %.17g} does. */
   public static String format(double value) {
-    return format(value, false);
-  }
-
-  /** In the same notation, but with the fewest digits that parse back to the same number. */
-  static String shortest(double value) {
-    return format(value, true);
-  }
-
-  private static String format(double value, boolean shortest) {
     if (Double.isNaN(value)) {
       return "nan";
     }
@@ -34,9 +25,7 @@ public final class DoubleFormat {
     if (value == Math.rint(value) && Math.abs(value) < 1e15) {
       return Long.toString((long) value);
     }
-    BigDecimal digits =
-        (shortest ? BigDecimal.valueOf(value) : new BigDecimal(value).round(SEVENTEEN_DIGITS))
-            .stripTrailingZeros();
+    BigDecimal digits = new BigDecimal(value).round(SEVENTEEN_DIGITS).stripTrailingZeros();
     int exponent = digits.precision() - digits.scale() - 1;
     if (exponent >= -4 && exponent < 17) {
       return digits.toPlainString();

@@ -33,11 +33,6 @@ final class SavePoints extends Setting {
   }
 
   @Override
-  public boolean isRepeatable() {
-    return true;
-  }
-
-  @Override
   public String get() {
     return String.join(" ", points.stream().map(p -> p.seconds() + " " + p.changes()).toList());
   }

@@ -37,11 +37,6 @@ final class AclUserSetting extends Setting {
   }
 
   @Override
-  public boolean isRepeatable() {
-    return true;
-  }
-
-  @Override
   public boolean isShown() {
     return false;
   }

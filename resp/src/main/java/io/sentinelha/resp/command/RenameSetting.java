@@ -24,11 +24,6 @@ public final class RenameSetting extends Setting {
   }
 
   @Override
-  public boolean isRepeatable() {
-    return true;
-  }
-
-  @Override
   public boolean isShown() {
     return false;
   }

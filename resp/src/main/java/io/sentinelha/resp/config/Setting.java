@@ -91,11 +91,6 @@ public abstract class Setting {
     return words == 1;
   }
 
-  /** Whether several lines accumulate instead of overriding each other. */
-  public boolean isRepeatable() {
-    return false;
-  }
-
   /** Records the current value as the default. */
   void recordDefault() {
     defaultLines = lines();

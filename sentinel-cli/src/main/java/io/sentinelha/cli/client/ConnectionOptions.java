@@ -116,9 +116,4 @@ public final class ConnectionOptions {
     resolveOnce();
     return requireNonNull(destination);
   }
-
-  TlsOptions tls() {
-    resolveOnce();
-    return tls;
-  }
 }

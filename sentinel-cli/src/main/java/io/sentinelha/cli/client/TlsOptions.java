@@ -5,8 +5,6 @@ import io.netty.handler.ssl.SslContextBuilder;
 import io.sentinelha.resp.net.TlsFiles;
 import java.io.IOException;
 import java.net.Socket;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
@@ -74,18 +72,6 @@ final class TlsOptions {
       throw new IllegalArgumentException(
           "--cert and --key must be given together, and with --cacert");
     }
-  }
-
-  /** The options that give redis-cli the same files. */
-  List<String> files() {
-    List<String> options = new ArrayList<>();
-    if (!caCertificate.isEmpty()) {
-      options.addAll(List.of("--cacert", caCertificate));
-    }
-    if (!certificate.isEmpty()) {
-      options.addAll(List.of("--cert", certificate, "--key", key));
-    }
-    return options;
   }
 
   Socket wrap(Socket plain, String host) throws IOException {
