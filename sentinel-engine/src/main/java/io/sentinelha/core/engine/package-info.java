@@ -4,9 +4,8 @@
  * random generator. The same events therefore give the same effects in production, simulation and
  * replay.
  *
- * <p>This package holds the value types: events, effects, the durable state and the view. They
- * share a package because the released API names them here. The logic is in the subpackages, which
- * depend on each other in one direction:
+ * <p>This package holds the value types: events, effects, the durable state and the view. The logic
+ * is in the subpackages, which depend on each other in one direction:
  *
  * <pre>
  * machine → watch → failover → model → context → values
