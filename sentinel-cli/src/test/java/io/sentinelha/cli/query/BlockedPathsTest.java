@@ -23,7 +23,8 @@ final class BlockedPathsTest {
   private static final String DOWN =
       """
       {"severity": "warning", "code": "%s", "subject": "%s", "text": "it is down",
-        "remedy": "start it, or: give up", "command": "give up"}
+        "remedy": "start it, or: give up", "command": "give up",
+        "steps": [{"text": "start it, or: ", "commands": [{"arguments": ["give", "up"]}]}]}
       """;
 
   private static DiagnosticFinding.Json diagnose(
