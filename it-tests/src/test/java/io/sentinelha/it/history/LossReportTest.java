@@ -42,7 +42,7 @@ final class LossReportTest {
   }
 
   /**
-   * Cuts off the replicas, writes, and then answers nobody until the caller has stopped the
+   * Disconnects the replicas, writes, and then answers no client until the caller has stopped the
    * process. A supervisor that got an INFO in between would rightly know a part of the loss.
    */
   private static void writeUnobserved(ProcessGroup group, int port) throws IOException {
