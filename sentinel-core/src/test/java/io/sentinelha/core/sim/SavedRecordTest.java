@@ -99,6 +99,33 @@ final class SavedRecordTest extends StockScenario {
     assertThat(linked.isMaster()).isTrue();
   }
 
+  @Test
+  void aReplicaThatHasCaughtUpIsSparedDespiteTheRecordOfASupervisorThatWasAway() {
+    SimulatedDataServer master = start(2, SETTINGS.withMaxFailoverDelayMillis(0));
+    world.servers().forEach(server -> server.isAppendOnly = true);
+    SimulatedDataServer caughtUp = world.data(2);
+    SimulatedDataServer reloaded = world.data(3);
+    caughtUp.kill();
+    world.supervisor(2).kill();
+    world.run(20_000);
+    reloaded.kill();
+    world.supervisor(3).kill();
+    world.supervisor(1).kill();
+    caughtUp.restart();
+    world.run(3_000);
+    int write = world.writes() - 5;
+    assertThat(caughtUp.data().contains(write)).isTrue();
+
+    master.kill();
+    reloaded.restart();
+    world.supervisor(2).restart();
+    world.supervisor(3).restart();
+    awaitAnotherMaster(10_000);
+    world.run(30_000);
+
+    assertThat(caughtUp.data().contains(write)).isTrue();
+  }
+
   private CopyState savedStateOf(SimulatedDataServer node) {
     DurableState.Primary saved = world.supervisor(1).disk().primaries().getFirst();
     return requireNonNull(saved.copies().get(node.address)).state();

@@ -134,10 +134,21 @@ public record Takeover(EngineContext ctx, MonitoredMaster master) {
     return copies().wasCurrent(node)
         && !master.topology.isUnrelated(node)
         && !hasGoneOnWithLess()
+        && master.replicas().stream().noneMatch(other -> mayBeFurther(other, node))
         && (!node.info().isIncomplete()
             || master.replicas().stream()
                 .anyMatch(
                     r -> r.isReachable() && !r.info().isIncomplete() && copies().wasCurrent(r)));
+  }
+
+  /**
+   * The records order two copies only if they agree. One that calls a replica behind may be older
+   * than that replica's last sync.
+   */
+  private boolean mayBeFurther(DataNode replica, DataNode chosen) {
+    return copies().isDisputed(replica)
+        && replica.data().history().isPresent()
+        && chosen.data().progressIn(replica.data()).isEmpty();
   }
 
   /** The master has lost data in a restart, but has since taken writes that no older copy has. */

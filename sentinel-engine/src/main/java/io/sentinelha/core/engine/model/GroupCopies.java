@@ -71,6 +71,14 @@ public record GroupCopies(MonitoredMaster master) {
     return isKnown;
   }
 
+  /** Whether some supervisors have recorded a node as current, and others as behind. */
+  public boolean isDisputed(DataNode node) {
+    return !wasCurrent(node)
+        && (stateOf(node) == CopyState.CURRENT
+            || master.peerStates().stream()
+                .anyMatch(peer -> reportedBy(peer, node) == CopyState.CURRENT));
+  }
+
   /** Whether a node is spared, or has what the master has lost in a restart. */
   public boolean mayHaveMoreThanMaster(DataNode node) {
     return stateOf(node) == CopyState.SPARED
