@@ -52,7 +52,7 @@ public record HttpApi(Overview overview, Controls controls, HttpAuthorizer acces
   EndpointResponse readiness() {
     long unknown =
         overview.view().primaries().values().stream()
-            .filter(p -> p.node().infoAt() < 0 && !p.node().isDown())
+            .filter(p -> p.node().info().receivedAt() < 0 && !p.node().isDown())
             .count();
     return unknown == 0
         ? EndpointResponse.text(200, "ready\n")

@@ -3,8 +3,10 @@ package io.sentinelha.metrics;
 import io.sentinelha.core.engine.Account;
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.Endpoint;
-import io.sentinelha.core.engine.History;
+import io.sentinelha.core.engine.LastInfo;
+import io.sentinelha.core.engine.LastInfo.ReplicaStatus;
 import io.sentinelha.core.engine.LinkView;
+import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.ProxyState;
 import io.sentinelha.core.engine.Role;
@@ -12,6 +14,7 @@ import io.sentinelha.core.engine.StandbyView;
 import io.sentinelha.core.engine.StockMemory;
 import io.sentinelha.core.engine.StockView;
 import io.sentinelha.core.engine.SupervisorView;
+import io.sentinelha.core.engine.SupervisorView.NodeFlags;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PeerView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
@@ -120,33 +123,23 @@ final class ViewFixtures {
   }
 
   private static NodeView node(int port, Role role, long downSince) {
+    Optional<Endpoint> master = Optional.of(new Endpoint("127.0.0.1", 6379));
+    NodeInfo reply =
+        NodeInfo.parse(
+            "run_id:%s\nmaster_replid:%s\nmaster_repl_offset:%s"
+                .formatted(ID, ID, role == Role.PRIMARY ? 4811 : 4711));
     return new NodeView(
         new Endpoint("127.0.0.1", port),
         role == Role.PRIMARY,
-        ID,
         link(downSince < 0),
         downSince,
-        false,
-        false,
-        false,
-        Optional.empty(),
-        9_000,
-        "",
+        LastInfo.of(
+            9_000, reply, new ReplicaStatus(master, true, 0, 100, 4711, true, false, false)),
         role,
         0,
-        0,
-        true,
-        Optional.of(new Endpoint("127.0.0.1", 6379)),
-        100,
-        4711,
-        true,
-        -1,
-        Optional.of(new History(ID, "", role == Role.PRIMARY ? 4811 : 4711, -1)),
+        master,
         false,
-        false,
-        false,
-        OptionalLong.empty(),
-        false);
+        NodeFlags.NONE);
   }
 
   private static PeerView peer(int port, long downSince) {

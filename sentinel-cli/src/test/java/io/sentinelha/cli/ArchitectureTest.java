@@ -11,7 +11,6 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import io.sentinelha.core.engine.NodeInfo;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Checks that dependencies between modules point one way, with the command line on top. */
@@ -21,15 +20,6 @@ final class ArchitectureTest {
       new ClassFileImporter()
           .withImportOption(new ImportOption.DoNotIncludeTests())
           .importPackages("io.sentinelha");
-
-  private static final Set<String> SEE_INFO_TEXT =
-      Set.of(
-          "io.sentinelha.core.info.NodeFacts",
-          "io.sentinelha.core.command.InspectionCommands",
-          // These only carry the text from a reply to a view.
-          "io.sentinelha.core.engine.model.DataNode",
-          "io.sentinelha.core.engine.machine.SupervisorViewBuilder",
-          "io.sentinelha.core.status.report.RedisSentinelState");
 
   @Test
   void modulesDependOnThoseBelowThemAlone() {
@@ -92,11 +82,11 @@ final class ArchitectureTest {
 
   /** All other classes ask {@code NodeFacts}. */
   @Test
-  void onlyTheParserAndInfoCacheReadTheTextOfInfo() {
+  void onlyInfoCacheReadsTheTextOfInfo() {
     noClasses()
         .that(
             describe(
-                "neither parse INFO nor pass it on", c -> !SEE_INFO_TEXT.contains(c.getName())))
+                "do not answer INFO-CACHE", c -> !c.getSimpleName().equals("InspectionCommands")))
         .should()
         .accessTargetWhere(
             describe("gets the text of an INFO reply", ArchitectureTest::getsInfoText))
@@ -105,9 +95,7 @@ final class ArchitectureTest {
 
   private static boolean getsInfoText(JavaAccess<?> access) {
     JavaClass owner = access.getTargetOwner();
-    boolean isText =
-        access.getName().equals("infoText")
-            || (owner.isEquivalentTo(NodeInfo.class) && access.getName().equals("text"));
+    boolean isText = owner.isEquivalentTo(NodeInfo.class) && access.getName().equals("text");
     return isText && !owner.equals(access.getOriginOwner());
   }
 

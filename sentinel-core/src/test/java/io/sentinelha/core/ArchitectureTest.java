@@ -34,7 +34,6 @@ final class ArchitectureTest {
   /** With the nested class that javac generates for its switch. */
   private static final String PROTOCOL_CHOICE = Protocols.class.getName() + "(\\$.*)?";
 
-  private static final String INFO = CORE + "info..";
   private static final String WHATIF = CORE + "whatif..";
   private static final String FORECAST = CORE + "forecast..";
   private static final String STATUS = CORE + "status";
@@ -65,7 +64,7 @@ final class ArchitectureTest {
   void theEngineKnowsOnlyValuesOfTheJdkAndQuorum() {
     classes()
         .that()
-        .resideInAnyPackage(ENGINE, INFO, WHATIF, FORECAST, LIFECYCLE)
+        .resideInAnyPackage(ENGINE, WHATIF, FORECAST, LIFECYCLE)
         .should()
         .onlyDependOnClassesThat()
         .resideInAnyPackage(
@@ -81,7 +80,6 @@ final class ArchitectureTest {
             "org.jspecify..",
             "io.sentinelha.quorum..",
             ENGINE,
-            INFO,
             WHATIF,
             FORECAST,
             LIFECYCLE)
@@ -99,23 +97,11 @@ final class ArchitectureTest {
         .check(OURS);
   }
 
-  /** Recordings and checkpoints omit the text from which these facts come. */
-  @Test
-  void noDecisionOfTheEngineRestsOnTheTextOfInfo() {
-    noClasses()
-        .that()
-        .resideInAPackage(ENGINE)
-        .should()
-        .dependOnClassesThat()
-        .resideInAPackage(INFO)
-        .check(OURS);
-  }
-
   @Test
   void theEngineHasNoThreadsProcessesOrChanceOfItsOwn() {
     noClasses()
         .that()
-        .resideInAnyPackage(ENGINE, INFO, WHATIF, FORECAST, LIFECYCLE)
+        .resideInAnyPackage(ENGINE, WHATIF, FORECAST, LIFECYCLE)
         .should()
         .dependOnClassesThat(
             describe("touch the world", c -> WORLD.contains(c.getName()) || isExecutor(c)))
@@ -130,7 +116,7 @@ final class ArchitectureTest {
   void theEngineAsksNoClockAndMakesNothingUp() {
     noClasses()
         .that()
-        .resideInAnyPackage(ENGINE, INFO, WHATIF, FORECAST, LIFECYCLE)
+        .resideInAnyPackage(ENGINE, WHATIF, FORECAST, LIFECYCLE)
         .should()
         .callCodeUnitWhere(describe("ask for what only the shell may tell", this::asksTheWorld))
         .orShould()
@@ -161,8 +147,6 @@ final class ArchitectureTest {
         .consideringOnlyDependenciesInAnyPackage("io.sentinelha.core..")
         .layer("engine")
         .definedBy(ENGINE)
-        .layer("info")
-        .definedBy(INFO)
         .layer("whatif")
         .definedBy(WHATIF)
         .layer("forecast")
@@ -205,9 +189,6 @@ final class ArchitectureTest {
         .mayOnlyBeAccessedByLayers("runtime")
         .whereLayer("history")
         .mayOnlyBeAccessedByLayers("runtime")
-        .whereLayer("info")
-        .mayOnlyBeAccessedByLayers(
-            "whatif", "forecast", "lifecycle", "status", "command", "runtime")
         .whereLayer("forecast")
         .mayOnlyBeAccessedByLayers("status", "command", "runtime")
         .whereLayer("whatif")

@@ -14,9 +14,9 @@ import io.sentinelha.cli.client.NodeConnection;
 import io.sentinelha.cli.client.ProgressBar;
 import io.sentinelha.cli.client.Terminal;
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.ListedReplica;
+import io.sentinelha.core.engine.NodeFacts;
 import io.sentinelha.core.engine.TextValidator;
-import io.sentinelha.core.info.ListedReplica;
-import io.sentinelha.core.info.NodeFacts;
 import io.sentinelha.resp.file.AtomicFile;
 import io.sentinelha.resp.file.FileOps;
 import io.sentinelha.resp.lines.IoReason;
@@ -202,7 +202,7 @@ public final class BackupCommand extends ClientCommand {
 
   private Optional<NodeFacts> info(Endpoint address) {
     try (NodeConnection node = target.openDataNode(address)) {
-      return Optional.of(node.facts());
+      return Optional.of(node.info());
     } catch (IOException e) {
       return Optional.empty();
     }
@@ -217,9 +217,9 @@ public final class BackupCommand extends ClientCommand {
       // Prefer a format that all nodes load, then a replica that can begin at once, and then spare
       // the replicas that may be promoted.
       candidates.sort(
-          Comparator.comparing((NodeConnection node) -> !worth.allLoadSnapshotOf(node.facts()))
+          Comparator.comparing((NodeConnection node) -> !worth.allLoadSnapshotOf(node.info()))
               .thenComparing(BackupCommand::isBusy)
-              .thenComparing(node -> node.info().priority().orElse(0) != 0));
+              .thenComparing(node -> node.info().upstream().priority().orElse(0) != 0));
       for (NodeConnection replica : candidates) {
         try {
           if (now.awaitOn(replica, CATCH_UP)) {
@@ -230,7 +230,7 @@ public final class BackupCommand extends ClientCommand {
           reasons.add("\n  " + replica.address() + ": " + Connection.reason(e));
         }
       }
-      if (group.standbyLink().isPresent() && !group.master().info().linkUp().orElse(false)) {
+      if (group.standbyLink().isPresent() && !group.master().info().upstream().link().isUp()) {
         throw new CommandFailedException(
             "no backup was made: a standby's servers send no snapshot while its link is down. Run"
                 + " BGSAVE on "
@@ -245,11 +245,11 @@ public final class BackupCommand extends ClientCommand {
 
   /** A server makes one snapshot at a time, and one for a standby can take hours. */
   private static boolean isBusy(NodeConnection node) {
-    return node.facts().persistence().snapshots().isSaving() || sendsSnapshot(node);
+    return node.info().persistence().snapshots().isSaving() || sendsSnapshot(node);
   }
 
   private static boolean sendsSnapshot(NodeConnection node) {
-    return node.facts().replication().listed().stream()
+    return node.info().replication().listed().stream()
         .anyMatch(line -> line.state() == ListedReplica.State.AWAITS_SNAPSHOT);
   }
 

@@ -2,7 +2,7 @@ package io.sentinelha.cli.backup;
 
 import io.sentinelha.cli.client.CommandFailedException;
 import io.sentinelha.core.engine.Endpoint;
-import io.sentinelha.core.info.NodeFacts;
+import io.sentinelha.core.engine.NodeFacts;
 import io.sentinelha.core.status.nodeconfig.RdbCompatibility;
 import io.sentinelha.server.rdb.RdbScanner;
 import io.sentinelha.server.rdb.RdbVersion;

@@ -14,9 +14,9 @@ record ExistingData(long keys, int libraries, List<String> indexes) {
   static ExistingData on(NodeConnection master, RestoreScope scope) throws IOException {
     // The search module drops its indexes with the keys of database 0.
     boolean hasIndexes =
-        scope.database().orElse(0) == 0 && master.facts().server().modules().contains("search");
+        scope.database().orElse(0) == 0 && master.info().server().modules().contains("search");
     return new ExistingData(
-        master.facts().keyspace().keysIn(scope.database()),
+        master.info().keyspace().keysIn(scope.database()),
         scope.isEverything() ? librariesOn(master) : 0,
         hasIndexes
             ? master.attempt("FT._LIST").map(RespClient::elements).orElse(List.of()).stream()

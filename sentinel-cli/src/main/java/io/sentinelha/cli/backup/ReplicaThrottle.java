@@ -1,7 +1,7 @@
 package io.sentinelha.cli.backup;
 
 import io.sentinelha.cli.client.NodeConnection;
-import io.sentinelha.core.info.NodeFacts;
+import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
@@ -22,7 +22,7 @@ final class ReplicaThrottle {
 
   ReplicaThrottle(NodeConnection master) {
     this.master = master;
-    this.replicas = master.facts().replication().responsiveReplicas();
+    this.replicas = master.info().replication().responsiveReplicas();
   }
 
   void request(RestoreEncoder encoder) throws IOException {
@@ -36,7 +36,7 @@ final class ReplicaThrottle {
     RespValue waited = master.receive(MasterWatchdog.NO_TIMEOUT);
     // After a WAIT, Valkey 9.1 leaves the rest of a long pipeline in its buffer until more arrives.
     master.output().write(EMPTY_LINE);
-    replicas = NodeFacts.parse(RespClient.text(info)).replication().responsiveReplicas();
+    replicas = NodeInfo.parse(RespClient.text(info)).replication().responsiveReplicas();
     return List.of(info, waited);
   }
 }

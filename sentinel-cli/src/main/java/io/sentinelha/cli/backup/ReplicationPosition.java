@@ -37,7 +37,7 @@ record ReplicationPosition(String id, long offset) {
     Poll poll = Poll.every(POLL).atMost(timeout);
     while (true) {
       replica.refresh();
-      boolean isLinked = replica.info().linkUp().orElse(false);
+      boolean isLinked = replica.info().upstream().link().isUp();
       if (isLinked && isReachedBy(replica.info())) {
         return true;
       }

@@ -183,12 +183,12 @@ final class RestoreChecks {
   }
 
   private void memory(NodeConnection node) {
-    long limit = node.facts().memory().limit();
+    long limit = node.info().memory().use().limit();
     if (limit == 0) {
       return;
     }
     // How much a replaced key or database frees is unknown, so assume that it frees all.
-    long kept = scope.replaces() ? 0 : node.facts().memory().dataset();
+    long kept = scope.replaces() ? 0 : node.info().memory().dataset();
     long before = scope.isEverything() ? contents.file().usedMemory().orElse(0L) : 0;
     String limitText = "maxmemory on " + node.address() + " is " + Amounts.bytes(limit);
     if (kept + contents.memory() > limit && !isForced) {
@@ -204,8 +204,8 @@ final class RestoreChecks {
 
   /** A replica cannot be probed, so it must have all modules of the master. */
   private void modules(NodeConnection node, NodeConnection master) {
-    List<String> lacking = new ArrayList<>(master.facts().server().modules());
-    lacking.removeAll(node.facts().server().modules());
+    List<String> lacking = new ArrayList<>(master.info().server().modules());
+    lacking.removeAll(node.info().server().modules());
     if (contents.hasModuleValues() && !lacking.isEmpty()) {
       obstacles.add(
           "the file has values of modules, and %s lacks the master's %s. Load the same modules on all nodes"

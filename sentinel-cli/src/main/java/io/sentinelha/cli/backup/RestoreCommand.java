@@ -129,7 +129,7 @@ public final class RestoreCommand extends ClientCommand {
       guard = SourceGuard.of(files.get(0), nodes);
       aof =
           new AofConversion(
-              group.master().facts().server().valkeyVersion().isPresent(), force, err());
+              group.master().info().server().valkeyVersion().isPresent(), force, err());
     }
     try (BackupFile file = new RestoreSource(files.get(0), aof, force, err()).open()) {
       BackupContents contents = BackupContents.verify(file, scope, err());
@@ -160,7 +160,7 @@ public final class RestoreCommand extends ClientCommand {
   }
 
   private RestoreScope scope(NodeConnection master, List<SurveyedNode> nodes) {
-    long micros = master.facts().server().timeMicros();
+    long micros = master.info().server().timeMicros();
     return new RestoreScope(
         match.map(pattern -> Glob.of(Bytes.utf8(pattern))),
         database,

@@ -169,7 +169,7 @@ final class RestoreRun implements RestoreSession.Listener {
   }
 
   private Checkpoint send(NodeConnection master) throws IOException {
-    evictedBefore.putIfAbsent(runId(master), master.facts().keyspace().evictedKeys());
+    evictedBefore.putIfAbsent(runId(master), master.info().keyspace().evictedKeys());
     log.rewindTo(master.info());
     RestoreSession session = new RestoreSession(plan, master, this, System::nanoTime);
     Optional<Checkpoint> last = log.last();
@@ -177,7 +177,7 @@ final class RestoreRun implements RestoreSession.Listener {
   }
 
   private static String runId(NodeConnection node) {
-    return node.info().runId().orElse("");
+    return node.info().runId();
   }
 
   @Override
@@ -252,7 +252,7 @@ final class RestoreRun implements RestoreSession.Listener {
       if (!runId(again).equals(runId(master))) {
         throw new IOException("it has restarted");
       }
-      return again.facts().keyspace().evictedKeys() - evictedBefore.getOrDefault(runId(again), 0L);
+      return again.info().keyspace().evictedKeys() - evictedBefore.getOrDefault(runId(again), 0L);
     }
   }
 

@@ -121,7 +121,7 @@ final class RestoreSession {
     master.refresh();
     // Until the old keys are freed, they count against maxmemory.
     Poll poll = Poll.every(POLL);
-    while (master.facts().memory().limit() > 0 && master.facts().memory().pendingFrees() > 0) {
+    while (master.info().memory().use().limit() > 0 && master.info().memory().pendingFrees() > 0) {
       poll.pause();
       master.refresh();
     }

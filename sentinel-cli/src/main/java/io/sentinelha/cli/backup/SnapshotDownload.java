@@ -75,7 +75,7 @@ final class SnapshotDownload extends InputStream {
   static SnapshotDownload request(NodeConnection node, Runnable onWait) throws IOException {
     node.call("REPLCONF", "capa", "eof"); // The node then needs no disk space.
     node.attempt("REPLCONF", "rdb-only", "1");
-    Optional<String> valkey = node.facts().server().valkeyVersion();
+    Optional<String> valkey = node.info().server().valkeyVersion();
     if (valkey.isPresent()) { // Otherwise Valkey 9 uses a format without expiring hash fields.
       node.attempt("REPLCONF", "version", valkey.get());
     }

@@ -7,9 +7,9 @@ import io.sentinelha.cli.client.NodeConnection;
 import io.sentinelha.cli.client.Poll;
 import io.sentinelha.cli.client.ProgressBar;
 import io.sentinelha.core.engine.Endpoint;
-import io.sentinelha.core.info.NodeFacts;
-import io.sentinelha.core.info.NodeFacts.Outcome;
-import io.sentinelha.core.info.NodeFacts.Persistence;
+import io.sentinelha.core.engine.NodeFacts.Outcome;
+import io.sentinelha.core.engine.NodeFacts.Persistence;
+import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.time.Duration;
@@ -97,6 +97,6 @@ record SnapshotRenewal(GroupAddresses addresses, Duration timeout, ProgressBar b
   }
 
   private static Persistence persistence(NodeConnection node) throws IOException {
-    return NodeFacts.parse(RespClient.text(node.call("INFO", "persistence"))).persistence();
+    return NodeInfo.parse(RespClient.text(node.call("INFO", "persistence"))).persistence();
   }
 }

@@ -65,7 +65,7 @@ record SurveyedNode(NodeConnection connection, Map<String, String> settings) {
         && payload.bytes().length() >= FOOTER) {
       written = OptionalInt.of(payload.bytes().at(payload.bytes().length() - FOOTER) & 0xff);
     }
-    return RdbCompatibility.tooOld(connection.facts(), version.number(), written);
+    return RdbCompatibility.tooOld(connection.info(), version.number(), written);
   }
 
   /** Those of the commands that are renamed or disabled. A replica skips them without an error. */
@@ -91,7 +91,7 @@ record SurveyedNode(NodeConnection connection, Map<String, String> settings) {
     try {
       AclRules rules = AclRules.parse(connection.texts("ACL", "LIST")).get(AclRules.DEFAULT_USER);
       return rules != null
-          && AofReplay.of(connection.facts(), rules) == AofReplay.SKIPS_ORDINARY_WRITES;
+          && AofReplay.of(connection.info(), rules) == AofReplay.SKIPS_ORDINARY_WRITES;
     } catch (ErrorReplyException e) {
       return false;
     }

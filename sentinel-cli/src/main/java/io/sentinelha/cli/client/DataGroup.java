@@ -54,7 +54,7 @@ public final class DataGroup implements AutoCloseable {
       }
     }
     boolean mayBeReplaced =
-        !otherMasters.isEmpty() && group.master.facts().replication().replicas() == 0;
+        !otherMasters.isEmpty() && group.master.info().replication().replicas() == 0;
     if (!group.master.isMasterOrHead(group.standbyLink()) || mayBeReplaced) {
       group.close();
       throw new CommandFailedException(

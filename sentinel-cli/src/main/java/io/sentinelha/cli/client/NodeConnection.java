@@ -2,8 +2,6 @@ package io.sentinelha.cli.client;
 
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.NodeInfo;
-import io.sentinelha.core.engine.Role;
-import io.sentinelha.core.info.NodeFacts;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.time.Duration;
@@ -17,7 +15,7 @@ public final class NodeConnection extends Connection {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
-  private NodeInfo info = NodeInfo.parse("");
+  private NodeInfo info = NodeInfo.NONE;
 
   NodeConnection(Endpoint address, Encryption tls) throws IOException {
     super(address, tls, TIMEOUT);
@@ -32,17 +30,14 @@ public final class NodeConnection extends Connection {
     return info;
   }
 
-  public NodeFacts facts() {
-    return NodeFacts.of(info);
-  }
-
   public boolean isMaster() {
-    return info.role().equals(Optional.of(Role.PRIMARY));
+    return info.isMaster();
   }
 
   /** Whether it is a master, or replicates from this link of a standby. */
   public boolean isMasterOrHead(Optional<Endpoint> standbyLink) {
-    return isMaster() || (standbyLink.isPresent() && standbyLink.equals(info.primary()));
+    return isMaster()
+        || (standbyLink.isPresent() && standbyLink.equals(info.upstream().link().master()));
   }
 
   /** The settings whose names match a pattern. */

@@ -11,7 +11,6 @@ import io.sentinelha.cli.client.SupervisorConnection;
 import io.sentinelha.core.engine.LinkView;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.PrimarySettings;
-import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.forecast.Forecast;
 import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
@@ -187,8 +186,7 @@ final class ManualMasterChange {
   /** Searches the nested INFO-CACHE reply for the old master's last INFO. */
   private boolean reportsReplicaRole(RespValue cached) {
     NodeInfo info = NodeInfo.parse(RespClient.text(cached));
-    return (info.role().equals(Optional.of(Role.REPLICA))
-            && info.runId().equals(Optional.ofNullable(former.get("runid"))))
+    return (info.isReplica() && info.runId().equals(Optional.ofNullable(former.get("runid"))))
         || RespClient.elements(cached).stream().anyMatch(this::reportsReplicaRole);
   }
 

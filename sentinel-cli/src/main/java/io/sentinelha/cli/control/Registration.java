@@ -74,9 +74,9 @@ record Registration(String name, Endpoint node, long quorum, SettingArguments se
     Endpoint top = node;
     while (seen.add(top)) {
       try (NodeConnection server = client.openDataNode(top)) {
-        if (server.info().linkUp().orElse(false)
+        if (server.info().upstream().link().isUp()
             && !server.isMasterOrHead(settings.standbyLink())) {
-          top = server.info().primary().orElse(top);
+          top = server.info().upstream().link().master().orElse(top);
         }
       } catch (IOException e) {
         break; // A new group's nodes may be waiting for their roles.

@@ -4,8 +4,9 @@ import io.sentinelha.cli.client.CommandFailedException;
 import io.sentinelha.cli.client.GroupStatus;
 import io.sentinelha.cli.client.Poll;
 import io.sentinelha.cli.client.SupervisorClient;
-import io.sentinelha.core.info.ListedReplica;
-import io.sentinelha.core.info.NodeFacts;
+import io.sentinelha.core.engine.ListedReplica;
+import io.sentinelha.core.engine.NodeFacts;
+import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.status.RemedyCommands;
 import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
@@ -81,8 +82,8 @@ record ReplicationWait(
 
   /** Searches the nested INFO-CACHE reply. */
   private static boolean showsFullSync(RespValue cached) {
-    NodeFacts node = NodeFacts.parse(RespClient.text(cached));
-    return node.upstream().isSyncing()
+    NodeFacts node = NodeInfo.parse(RespClient.text(cached));
+    return node.upstream().sync().isRunning()
         || node.replication().listed().stream()
             .anyMatch(line -> line.state() == ListedReplica.State.AWAITS_SNAPSHOT)
         || RespClient.elements(cached).stream().anyMatch(ReplicationWait::showsFullSync);

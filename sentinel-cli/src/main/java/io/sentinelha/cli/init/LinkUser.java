@@ -105,7 +105,7 @@ final class LinkUser {
         unsaved.add(node.toString());
       }
       progress.accept("Added the user " + name + " to " + node);
-      return server.info().replicas();
+      return server.info().replication().attached().all();
     } catch (IOException e) {
       failed(node, e);
       return List.of();

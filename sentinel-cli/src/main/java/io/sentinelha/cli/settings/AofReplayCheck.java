@@ -51,7 +51,7 @@ final class AofReplayCheck {
   }
 
   private static AofReplay replay(NodeState node, AclRules rules) {
-    return AofReplay.of(node.connection().facts(), rules);
+    return AofReplay.of(node.connection().info(), rules);
   }
 
   private static String describe(NodeState node) {

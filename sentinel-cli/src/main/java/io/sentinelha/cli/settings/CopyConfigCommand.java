@@ -4,7 +4,6 @@ import io.sentinelha.cli.client.CommandFailedException;
 import io.sentinelha.cli.settings.NodeChange.Edit;
 import io.sentinelha.core.acl.AclRules;
 import io.sentinelha.core.engine.Endpoint;
-import io.sentinelha.core.info.NodeFacts;
 import io.sentinelha.core.status.nodeconfig.SettingDrift;
 import io.sentinelha.core.status.nodeconfig.SettingDrift.Difference;
 import io.sentinelha.core.status.nodeconfig.UserDrift;
@@ -195,10 +194,7 @@ public final class CopyConfigCommand extends GroupChangeCommand {
     List<Edit> edits = new ArrayList<>();
     for (UserDrift.Difference difference :
         UserDrift.between(
-            source.userLines(),
-            NodeFacts.of(source.surveyed()),
-            node.userLines(),
-            NodeFacts.of(node.surveyed()))) {
+            source.userLines(), source.surveyed(), node.userLines(), node.surveyed())) {
       String user = difference.user();
       if (difference.isAccepted(survey.policy().accepted(), source.address(), node.address())) {
         plan.step(

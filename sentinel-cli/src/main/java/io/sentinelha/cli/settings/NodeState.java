@@ -5,7 +5,6 @@ import io.sentinelha.cli.client.ErrorReplyException;
 import io.sentinelha.cli.client.NodeConnection;
 import io.sentinelha.cli.client.Progress;
 import io.sentinelha.core.acl.AclRules;
-import io.sentinelha.core.info.NodeFacts;
 import io.sentinelha.core.status.nodeconfig.SettingDrift.NodeSettings;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
@@ -77,14 +76,14 @@ final class NodeState extends GroupMember {
   }
 
   NodeSettings settings() {
-    return new NodeSettings(settings, NodeFacts.of(surveyed()));
+    return new NodeSettings(settings, surveyed());
   }
 
   /** The settings as they would be after a change. */
   NodeSettings settingsWith(Map<String, String> changes) {
     Map<String, String> after = new HashMap<>(settings);
     after.putAll(changes);
-    return new NodeSettings(after, NodeFacts.of(surveyed()));
+    return new NodeSettings(after, surveyed());
   }
 
   /** Empty if the node lacks the setting. */
@@ -135,7 +134,7 @@ final class NodeState extends GroupMember {
   }
 
   boolean hasConfigFile() {
-    return !NodeFacts.of(surveyed()).server().lacksConfigFile();
+    return !surveyed().server().lacksConfigFile();
   }
 
   /** Whether saving the change needs CONFIG REWRITE. */

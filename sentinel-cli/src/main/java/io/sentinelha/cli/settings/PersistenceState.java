@@ -1,9 +1,9 @@
 package io.sentinelha.cli.settings;
 
-import io.sentinelha.core.info.NodeFacts;
-import io.sentinelha.core.info.NodeFacts.AppendOnlyFile;
-import io.sentinelha.core.info.NodeFacts.Outcome;
-import io.sentinelha.core.info.NodeFacts.Snapshots;
+import io.sentinelha.core.engine.NodeFacts;
+import io.sentinelha.core.engine.NodeFacts.AppendOnlyFile;
+import io.sentinelha.core.engine.NodeFacts.Outcome;
+import io.sentinelha.core.engine.NodeFacts.Snapshots;
 
 /** What a node's INFO says about the files that a restart would load. */
 record PersistenceState(NodeFacts facts) {
@@ -27,7 +27,7 @@ record PersistenceState(NodeFacts facts) {
    */
   Aof aof(PersistenceState start) {
     if (!file().isOn()) { // A replica turns the file off during a full sync.
-      return facts.upstream().isLinkDown() && facts.upstream().isSyncing()
+      return facts.upstream().link().isDown() && facts.upstream().sync().isRunning()
           ? Aof.PENDING
           : Aof.FAILED;
     }

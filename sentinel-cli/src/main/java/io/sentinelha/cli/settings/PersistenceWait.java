@@ -104,6 +104,6 @@ record PersistenceWait(NodeState node, Progress progress) {
 
   private PersistenceState state() throws IOException {
     node.refresh();
-    return new PersistenceState(node.connection().facts());
+    return new PersistenceState(node.connection().info());
   }
 }

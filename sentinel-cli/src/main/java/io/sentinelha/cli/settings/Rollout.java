@@ -116,7 +116,7 @@ final class Rollout {
     for (GroupMember replica :
         changed.isMaster() ? all.stream().map(NodeChange::member).toList() : List.of(changed)) {
       replica.refresh();
-      if (!replica.isMaster() && replica.connection().info().linkUp().orElse(false)) {
+      if (!replica.isMaster() && replica.connection().info().upstream().link().isUp()) {
         reconnect(replica);
         return;
       }
@@ -155,7 +155,7 @@ final class Rollout {
   }
 
   static boolean isLinked(NodeInfo info) {
-    return info.linkUp().equals(Optional.of(true)) || info.isSyncing();
+    return info.upstream().link().up().equals(Optional.of(true)) || info.isSyncing();
   }
 
   private void stop(GroupMember culprit, IOException error, Deque<Applied> applied) {
@@ -204,7 +204,13 @@ final class Rollout {
 
   private static boolean wasReconfigured(NodeChange change) {
     GroupMember member = change.member();
-    return !member.connection().info().primary().equals(member.surveyed().primary());
+    return !member
+        .connection()
+        .info()
+        .upstream()
+        .link()
+        .master()
+        .equals(member.surveyed().upstream().link().master());
   }
 
   private void save(NodeChange change) {

@@ -139,7 +139,7 @@ public final class SetServerCommand extends GroupChangeCommand {
   private static boolean failsToLink(NodeState replica) {
     // A server without a role does not try to connect.
     return replica.setting("tls-replication").equals("yes")
-        && replica.surveyed().primary().filter(Endpoint::isReachable).isPresent()
+        && replica.surveyed().upstream().link().master().filter(Endpoint::isReachable).isPresent()
         && !Poll.every(Duration.ofMillis(100))
             .atMost(RECONNECT_TIME)
             .until(() -> Rollout.isLinked(replica.liveConnection().info()));
@@ -157,7 +157,7 @@ public final class SetServerCommand extends GroupChangeCommand {
                 policy.proxies().stream().mapToLong(GroupStatus.Proxy::waitReplicas))
             .max()
             .orElse(0);
-    long linked = master.connection().facts().replication().responsiveReplicas();
+    long linked = master.connection().info().replication().responsiveReplicas();
     boolean hasSpare = linked > needed;
     if (linked == 0) {
       plan.step("warning: no new link is tested, because no replica is connected");

@@ -94,7 +94,7 @@ final class SettingChecks {
 
   private static Optional<String> limit(String name, String value, List<NodeState> nodes) {
     long number = value.matches("\\d{1,15}") ? Long.parseLong(value) : -1;
-    long replicas = nodes.get(0).connection().facts().replication().replicas();
+    long replicas = nodes.get(0).connection().info().replication().replicas();
     return switch (name) {
       case "replica-priority" ->
           number == 0
@@ -137,8 +137,8 @@ final class SettingChecks {
   }
 
   private static long connections(NodeState node) {
-    return node.connection().facts().clients().connected()
-        + node.connection().facts().replication().replicas();
+    return node.connection().info().clients().connected()
+        + node.connection().info().replication().replicas();
   }
 
   /** Says why a node would lose data with these settings. */

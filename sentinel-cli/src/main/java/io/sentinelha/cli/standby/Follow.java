@@ -107,12 +107,13 @@ record Follow(ModeClient group, Options options, MoveSurvey survey, Consumer<Str
       FollowChecks.require(nodes, source);
       if (!options.isForced() && !status.role().followsSource()) {
         nodes.all().stream()
-            .filter(node -> node == nodes.master() || node.info().priority().orElse(1) != 0)
+            .filter(
+                node -> node == nodes.master() || node.info().upstream().priority().orElse(1) != 0)
             .forEach(this::requireReadOnly);
       }
       long keys =
           nodes.all().stream()
-              .mapToLong(n -> n.facts().keyspace().keysIn(Optional.empty()))
+              .mapToLong(n -> n.info().keyspace().keysIn(Optional.empty()))
               .max()
               .orElse(0);
       if (keys == 0) {
@@ -171,10 +172,10 @@ record Follow(ModeClient group, Options options, MoveSurvey survey, Consumer<Str
   }
 
   private static boolean isWrittenTo(NodeConnection node) {
-    long before = node.info().changes();
+    long before = node.info().keyspace().changes();
     return node.isMaster()
         && Poll.every(Duration.ofMillis(250))
             .atMost(Duration.ofSeconds(1))
-            .until(() -> Nodes.refreshed(node).info().changes() != before);
+            .until(() -> Nodes.refreshed(node).info().keyspace().changes() != before);
   }
 }

@@ -2,7 +2,7 @@ package io.sentinelha.cli.standby;
 
 import io.sentinelha.cli.client.CommandFailedException;
 import io.sentinelha.core.engine.Endpoint;
-import io.sentinelha.core.info.NodeFacts;
+import io.sentinelha.core.engine.NodeFacts;
 import io.sentinelha.quorum.standby.KeyLoss;
 import io.sentinelha.quorum.standby.SourceFacts;
 import java.util.List;
@@ -26,7 +26,7 @@ final class FollowChecks {
   static void require(Nodes nodes, SourceFacts source) {
     List<String> obstacles =
         nodes.all().stream()
-            .flatMap(node -> obstacles(node.address(), node.facts(), source).stream())
+            .flatMap(node -> obstacles(node.address(), node.info(), source).stream())
             .toList();
     if (!obstacles.isEmpty()) {
       throw new CommandFailedException("nothing was changed:\n" + String.join("\n", obstacles));

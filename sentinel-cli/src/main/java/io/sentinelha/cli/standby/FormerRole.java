@@ -24,7 +24,7 @@ record FormerRole(ModeClient group, Kind role, Optional<History> data) {
       NodeConnection head = nodes.master();
       return head.info()
           .history()
-          .filter(any -> head.facts().keyspace().keysIn(Optional.empty()) > 0);
+          .filter(any -> head.info().keyspace().keysIn(Optional.empty()) > 0);
     }
   }
 

@@ -26,10 +26,10 @@ record FurtherReplicas(List<NodeConnection> reached, List<Endpoint> missed) {
       NodeConnection parent = known.get(i);
       // Sentinels may know a replica under another address than its master does.
       if (parent == listed.master()
-          && parent.info().replicas().size() <= listed.replicas().size()) {
+          && parent.info().replication().attached().all().size() <= listed.replicas().size()) {
         continue;
       }
-      for (Endpoint address : parent.info().replicas()) {
+      for (Endpoint address : parent.info().replication().attached().all()) {
         if (address.isReachable() && known.stream().noneMatch(n -> n.address().equals(address))) {
           further.visit(client, address, parent, known);
         }

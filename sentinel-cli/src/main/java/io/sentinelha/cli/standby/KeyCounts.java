@@ -4,7 +4,7 @@ import io.sentinelha.cli.client.Amounts;
 import io.sentinelha.cli.client.CommandFailedException;
 import io.sentinelha.cli.client.NodeConnection;
 import io.sentinelha.cli.client.Poll;
-import io.sentinelha.core.info.NodeFacts;
+import io.sentinelha.core.engine.NodeFacts;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -75,9 +75,9 @@ record KeyCounts(NodeFacts.Keyspace before, NodeFacts.Keyspace head, NodeFacts.K
         Poll.every(ModeClient.INTERVAL)
             .atMost(Duration.ofMillis(250))
             .until(() -> positionOf(source).equals(positionOf(head)));
-    NodeFacts.Keyspace keys = source.facts().keyspace();
-    return isLevel && head.facts().upstream().isLinkUp()
-        ? Optional.of(new KeyCounts(keys, head.facts().keyspace(), keys))
+    NodeFacts.Keyspace keys = source.info().keyspace();
+    return isLevel && head.info().upstream().link().isUp()
+        ? Optional.of(new KeyCounts(keys, head.info().keyspace(), keys))
         : Optional.empty();
   }
 

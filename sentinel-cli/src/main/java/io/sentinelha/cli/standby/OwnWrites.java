@@ -44,7 +44,7 @@ final class OwnWrites {
     if (!RespClient.text(reply).startsWith("CONTINUE")) {
       return false;
     }
-    long expired = master.info().keyStats().dropped() - master.facts().keyspace().evictedKeys();
+    long expired = master.info().keyStats().dropped() - master.info().keyspace().evictedKeys();
     for (long offset = own.forkedAt(); offset <= own.offset(); ) {
       List<String> command = Connection.texts(master.receive(TIMEOUT_MILLIS));
       String name = command.isEmpty() ? "" : command.get(0).toUpperCase(Locale.ROOT);

@@ -1,7 +1,7 @@
 package io.sentinelha.cli.standby;
 
 import io.sentinelha.core.acl.AclRules;
-import io.sentinelha.core.info.NodeFacts;
+import io.sentinelha.core.engine.NodeFacts;
 import io.sentinelha.quorum.snapshot.ServerVersion;
 import java.util.ArrayList;
 import java.util.List;

@@ -8,7 +8,7 @@ import io.sentinelha.cli.client.NodeConnection;
 import io.sentinelha.cli.client.SupervisorClient;
 import io.sentinelha.core.acl.AclRules;
 import io.sentinelha.core.engine.Endpoint;
-import io.sentinelha.core.info.NodeFacts;
+import io.sentinelha.core.engine.NodeFacts;
 import io.sentinelha.quorum.snapshot.SnapshotReceiver;
 import io.sentinelha.quorum.standby.WriteStop;
 import io.sentinelha.resp.RespValue;
@@ -82,7 +82,7 @@ record ServerStop(NodeConnection node) {
       }
     }
     requests.forEach(this::call);
-    return node.facts().server().lacksConfigFile() || (saves && succeeds(REWRITE));
+    return node.info().server().lacksConfigFile() || (saves && succeeds(REWRITE));
   }
 
   private boolean commits() {
@@ -130,7 +130,7 @@ record ServerStop(NodeConnection node) {
    * which no client can tell, Redis 7 then finds it twice and does not start.
    */
   Optional<String> rewriteRisk() {
-    NodeFacts facts = node.facts();
+    NodeFacts facts = node.info();
     if (facts.server().lacksConfigFile()
         || needsScriptStop()
         || ScriptStop.isImpossibleOn(facts)
@@ -166,7 +166,7 @@ record ServerStop(NodeConnection node) {
   }
 
   boolean needsScriptStop() {
-    return ScriptStop.appliesTo(node.facts());
+    return ScriptStop.appliesTo(node.info());
   }
 
   private Map<String, AclRules> scriptUsers() {

@@ -12,7 +12,9 @@ import java.util.Optional;
 record SkippedCommands(ModeClient group) {
 
   void requireNone(Nodes own) {
-    if (own.master().info().isIncomplete() || !counting(own).isEmpty() || isSaved(group.status())) {
+    if (own.master().info().upstream().isIncomplete()
+        || !counting(own).isEmpty()
+        || isSaved(group.status())) {
       throw new CommandFailedException(
           "nothing was changed: a node of this standby has skipped a command of the source, so their data differs. Its log names the command. Give the nodes the source's release, modules and rename-command lines. Then run 'sentinel standby follow %s --discard' for a full sync, during which clients go on using the source"
               .formatted(group.name()));

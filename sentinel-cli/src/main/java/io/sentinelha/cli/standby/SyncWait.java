@@ -81,7 +81,7 @@ record SyncWait(ModeClient group) {
       Optional<String> id = nodes.master().info().history().map(History::id);
       return nodes.replicas().stream()
           .filter(node ->
-              !node.info().linkUp().orElse(false)
+              !node.info().upstream().link().isUp()
                   || !node.info().history().map(History::id).equals(id))
           .findFirst()
           .map(node -> "the replica " + node.address() + " copies the data from the head" + time);

@@ -4,7 +4,7 @@ import io.sentinelha.cli.client.CommandFailedException;
 import io.sentinelha.cli.client.NodeConnection;
 import io.sentinelha.cli.client.Poll;
 import io.sentinelha.core.engine.History;
-import io.sentinelha.core.info.NodeFacts;
+import io.sentinelha.core.engine.NodeFacts;
 import io.sentinelha.quorum.standby.GroupRole.Kind;
 import java.time.Duration;
 import java.util.List;
@@ -32,12 +32,12 @@ record TakeOver(ModeClient group, Nodes own, Source source, SourceFiles files) {
     source.stop();
     group.hold(HOLD); // Each step at a distant source can use up most of a hold.
     files.saveBeforePromotion(source);
-    NodeFacts.Keyspace before = Nodes.refreshed(source.master()).facts().keyspace();
+    NodeFacts.Keyspace before = Nodes.refreshed(source.master()).info().keyspace();
     awaitLastWrites(source.master().info().history().orElseThrow(), poll);
     if (!source.isStopped()) {
       throw new CommandFailedException("the source has failed over, or takes writes again");
     }
-    new KeyCounts(before, own.master().facts().keyspace(), source.master().facts().keyspace())
+    new KeyCounts(before, own.master().info().keyspace(), source.master().info().keyspace())
         .requireEqual(group.name(), isForced);
     group.hold(HOLD);
     return group.tryChange(from, Kind.PRIMARY).role() == Kind.PRIMARY;
@@ -56,7 +56,7 @@ record TakeOver(ModeClient group, Nodes own, Source source, SourceFiles files) {
 
   private List<NodeConnection> linked() {
     return own.all().stream()
-        .filter(node -> node == own.master() || node.info().linkUp().orElse(false))
+        .filter(node -> node == own.master() || node.info().upstream().link().isUp())
         .toList();
   }
 

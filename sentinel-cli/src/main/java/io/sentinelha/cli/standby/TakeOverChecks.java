@@ -5,7 +5,8 @@ import io.sentinelha.cli.client.NodeConnection;
 import io.sentinelha.core.acl.AclRules;
 import io.sentinelha.core.acl.StandardUser;
 import io.sentinelha.core.engine.Endpoint;
-import io.sentinelha.core.info.NodeFacts;
+import io.sentinelha.core.engine.NodeFacts;
+import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.status.nodeconfig.SettingDrift;
 import io.sentinelha.core.status.nodeconfig.SettingDrift.NodeSettings;
 import io.sentinelha.core.status.nodeconfig.UserDrift;
@@ -59,7 +60,7 @@ record TakeOverChecks(List<String> objections, List<String> warnings, List<Confi
       checks.findSentinels(clients.orElse(""));
     }
     checks.checkReplicas(source);
-    checks.checkScripts(master.facts(), head.facts());
+    checks.checkScripts(master.info(), head.info());
     if (mayRewrite) {
       checks.checkFiles(source);
     }
@@ -76,8 +77,7 @@ record TakeOverChecks(List<String> objections, List<String> warnings, List<Confi
             .map(AclRules::parse)
             .anyMatch(side -> !ScriptStop.toResume(side).isEmpty());
     // Without a version, the rights to commands are not compared.
-    return UserDrift.between(
-        users, isStopped ? NodeFacts.parse("") : source.facts(), own, head.facts());
+    return UserDrift.between(users, isStopped ? NodeInfo.NONE : source.info(), own, head.info());
   }
 
   void findSentinels(String clients) {
@@ -138,7 +138,7 @@ record TakeOverChecks(List<String> objections, List<String> warnings, List<Confi
   }
 
   private static NodeSettings settingsOf(NodeConnection node) throws IOException {
-    return new NodeSettings(node.settings("*"), node.facts());
+    return new NodeSettings(node.settings("*"), node.info());
   }
 
   void compareSettings(NodeSettings source, NodeSettings head) {

@@ -40,13 +40,13 @@ final class NewLinkTest {
         NodeState replica = survey(second)) {
       await()
           .atMost(Duration.ofMinutes(2))
-          .until(() -> replica.liveConnection().info().linkUp().orElse(false));
+          .until(() -> replica.liveConnection().info().upstream().link().isUp());
       TestAuthority bad =
           root.issue(TestAuthority.Request.of("bad", "127.0.0.1").with(TestExtension.SERVERS_ONLY));
 
       assertThatThrownBy(() -> renew(old, bad, master, replica))
           .hasMessageContainingAll("nothing was changed", "could not connect to its master again");
-      assertThat(replica.liveConnection().info().linkUp()).contains(true);
+      assertThat(replica.liveConnection().info().upstream().link().up()).contains(true);
       assertThat(renew(old, root.issue("good", "127.0.0.1"), master, replica)).isTrue();
     }
   }

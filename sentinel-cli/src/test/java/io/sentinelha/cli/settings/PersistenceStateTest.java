@@ -3,7 +3,7 @@ package io.sentinelha.cli.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.cli.settings.PersistenceState.Aof;
-import io.sentinelha.core.info.NodeFacts;
+import io.sentinelha.core.engine.NodeInfo;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -14,7 +14,7 @@ final class PersistenceStateTest {
       "aof_last_bgrewrite_status:err aof_rewrites_consecutive_failures:1 ";
 
   private static PersistenceState state(String fields) {
-    return new PersistenceState(NodeFacts.parse(("aof_enabled:1 " + fields).replace(" ", "\r\n")));
+    return new PersistenceState(NodeInfo.parse(("aof_enabled:1 " + fields).replace(" ", "\r\n")));
   }
 
   @ParameterizedTest

@@ -3,7 +3,7 @@ package io.sentinelha.cli.standby;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.engine.Endpoint;
-import io.sentinelha.core.info.NodeFacts;
+import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.quorum.standby.SourceFacts;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -17,7 +17,7 @@ final class FollowChecksTest {
   private static List<String> obstacles(String lines, String runId, String server, String modules) {
     return FollowChecks.obstacles(
         new Endpoint("new", 1),
-        NodeFacts.parse("redis_version:7.0.15\r\nrun_id:own\r\n" + lines + "\r\n"),
+        NodeInfo.parse("redis_version:7.0.15\r\nrun_id:own\r\n" + lines + "\r\n"),
         new SourceFacts("", "", "old:1", "", runId, server, 2_000, 10, modules, false, false, 0));
   }
 

@@ -2,13 +2,14 @@ package io.sentinelha.cli.standby;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.core.info.NodeFacts;
+import io.sentinelha.core.engine.NodeFacts;
+import io.sentinelha.core.engine.NodeInfo;
 import org.junit.jupiter.api.Test;
 
 final class KeyCountsTest {
 
   private static NodeFacts.Keyspace keys(int database, int all, int expiring) {
-    return NodeFacts.parse(
+    return NodeInfo.parse(
             "db%d:keys=%d,expires=%d,avg_ttl=0\r\n".formatted(database, all, expiring))
         .keyspace();
   }

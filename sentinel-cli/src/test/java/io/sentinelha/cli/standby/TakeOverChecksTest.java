@@ -2,7 +2,7 @@ package io.sentinelha.cli.standby;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.core.info.NodeFacts;
+import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.status.nodeconfig.SettingDrift.NodeSettings;
 import io.sentinelha.core.status.nodeconfig.UserDrift.Difference;
 import java.util.List;
@@ -25,7 +25,7 @@ final class TakeOverChecksTest {
 
   private void compare(Map<String, String> source, Map<String, String> head) {
     checks.compareSettings(
-        new NodeSettings(source, NodeFacts.parse("")), new NodeSettings(head, NodeFacts.parse("")));
+        new NodeSettings(source, NodeInfo.NONE), new NodeSettings(head, NodeInfo.NONE));
   }
 
   @Test
@@ -79,11 +79,11 @@ final class TakeOverChecksTest {
   @Test
   void scriptsThatCannotBeStoppedAreAnObjection() {
     String info = "redis_version:%s\r\nnumber_of_cached_scripts:2\r\n";
-    checks.checkScripts(NodeFacts.parse(info.formatted("6.0.16")), NodeFacts.parse(""));
+    checks.checkScripts(NodeInfo.parse(info.formatted("6.0.16")), NodeInfo.NONE);
     assertThat(checks.objections()).isEmpty();
     assertThat(checks.warnings()).singleElement().asString().contains("NOSCRIPT");
 
-    checks.checkScripts(NodeFacts.parse(info.formatted("5.0.14")), NodeFacts.parse(""));
+    checks.checkScripts(NodeInfo.parse(info.formatted("5.0.14")), NodeInfo.NONE);
     assertThat(checks.objections()).hasSize(1);
   }
 

@@ -96,7 +96,8 @@ record InspectionCommands(Supplier<SupervisorView> view, LongSupplier clock, Pro
     ReplyBuffer reply = call.reply();
     PrimaryView master = find(view.get(), call);
     long now = clock.getAsLong();
-    List<NodeView> shown = master.replicas().stream().filter(NodeView::announced).toList();
+    List<NodeView> shown =
+        master.replicas().stream().filter(replica -> replica.info().status().announced()).toList();
     reply.array(shown.size());
     shown.forEach(replica -> InstanceFields.write(reply, master, replica, now));
   }
@@ -154,10 +155,10 @@ record InspectionCommands(Supplier<SupervisorView> view, LongSupplier clock, Pro
 
   private void cached(ReplyBuffer reply, NodeView node) {
     reply.array(2);
-    if (node.infoAt() < 0) {
+    if (node.info().receivedAt() < 0) {
       reply.integer(0).nil();
     } else {
-      reply.integer(clock.getAsLong() - node.infoAt()).bulk(node.infoText());
+      reply.integer(clock.getAsLong() - node.info().receivedAt()).bulk(node.info().reply().text());
     }
   }
 

@@ -31,7 +31,8 @@ final class InstanceFields {
   static void write(ReplyBuffer reply, PrimaryView master, Map<String, String> more, long now) {
     InstanceFields fields = new InstanceFields(now);
     NodeView node = master.node();
-    fields.identity(master.name(), node.address(), node.runId(), InstanceFlags.of(master, now));
+    fields.identity(
+        master.name(), node.address(), node.info().runId(), InstanceFlags.of(master, now));
     fields.link(
         node.link(), 1, master.isFailingOver() ? Optional.of(master.failover()) : Optional.empty());
     fields.downTimes(master.node().downSince(), master.objectivelyDownSince());
@@ -60,18 +61,19 @@ final class InstanceFields {
   static void write(ReplyBuffer reply, PrimaryView master, NodeView replica, long now) {
     InstanceFields fields = new InstanceFields(now);
     Endpoint address = replica.address();
-    fields.identity(address.toString(), address, replica.runId(), InstanceFlags.of(replica, now));
+    fields.identity(
+        address.toString(), address, replica.info().runId(), InstanceFlags.of(replica, now));
     fields.link(replica.link(), 1, Optional.empty());
     fields.downTimes(replica.downSince(), -1);
     fields.add("down-after-milliseconds", master.settings().downAfterMillis());
     fields.reports(replica);
-    fields.add("master-link-down-time", replica.linkDownMillis());
-    fields.add("master-link-status", replica.replicationUp() ? "ok" : "err");
+    fields.add("master-link-down-time", replica.info().linkDownMillis());
+    fields.add("master-link-status", replica.info().status().isUp() ? "ok" : "err");
     fields.add("master-host", replica.follows().map(Endpoint::host).orElse(UNKNOWN));
     fields.add("master-port", replica.follows().map(Endpoint::port).orElse(0));
-    fields.add("slave-priority", replica.priority());
-    fields.add("slave-repl-offset", replica.offset());
-    fields.add("replica-announced", replica.announced() ? 1 : 0);
+    fields.add("slave-priority", replica.info().priority());
+    fields.add("slave-repl-offset", replica.info().offset());
+    fields.add("replica-announced", replica.info().status().announced() ? 1 : 0);
     fields.writeTo(reply);
   }
 
@@ -115,7 +117,7 @@ final class InstanceFields {
 
   private void reports(NodeView node) {
     Role role = node.reportedRole();
-    add("info-refresh", age(node.infoAt()));
+    add("info-refresh", age(node.info().receivedAt()));
     add("role-reported", role.wireName());
     add("role-reported-time", age(node.reportedRoleSince()));
   }

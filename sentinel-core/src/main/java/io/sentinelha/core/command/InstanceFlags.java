@@ -31,8 +31,8 @@ final class InstanceFlags {
         .with("disconnected", node.link().isLost(now))
         .with("failover_in_progress", master.isFailingOver())
         .with("force_failover", master.forced())
-        .with("script_kill_sent", node.scriptKillSent())
-        .with("master_reboot", node.restarted())
+        .with("script_kill_sent", node.flags().scriptKillSent())
+        .with("master_reboot", node.flags().restarted())
         .words
         .toString();
   }
@@ -43,9 +43,9 @@ final class InstanceFlags {
             .with("s_down", replica.isDown())
             .with("slave", true)
             .with("disconnected", replica.link().isLost(now))
-            .with("promoted", replica.beingPromoted());
-    replica.reconfiguration().ifPresent(stage -> flags.with(stage, true));
-    return flags.with("script_kill_sent", replica.scriptKillSent()).words.toString();
+            .with("promoted", replica.flags().beingPromoted());
+    replica.flags().reconfiguration().ifPresent(stage -> flags.with(stage, true));
+    return flags.with("script_kill_sent", replica.flags().scriptKillSent()).words.toString();
   }
 
   static String of(PeerView peer, long now) {

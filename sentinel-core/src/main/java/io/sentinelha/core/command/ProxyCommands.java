@@ -7,7 +7,6 @@ import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.core.engine.TextValidator;
-import io.sentinelha.core.info.NodeFacts;
 import io.sentinelha.core.status.Overview;
 import io.sentinelha.core.status.ProxyHealth;
 import io.sentinelha.quorum.snapshot.SnapshotReceiver;
@@ -153,7 +152,8 @@ record ProxyCommands(
     reply.bulk("config-epoch").bulk(Long.toString(master.proxies().epoch()));
     reply.bulk("hold-id").bulk(Long.toString(master.proxies().holdId()));
     reply.bulk("hold-ms").bulk(Long.toString(ProxyState.LEASE_MILLIS));
-    var replicas = master.replicas().stream().filter(NodeView::announced).toList();
+    var replicas =
+        master.replicas().stream().filter(replica -> replica.info().status().announced()).toList();
     reply.bulk("replicas").array(replicas.size());
     for (NodeView replica : replicas) {
       reply.array(3).bulk(replica.address().host());
@@ -191,8 +191,8 @@ record ProxyCommands(
     List<SnapshotReceiver> nodes =
         master
             .nodes()
-            .filter(node -> !node.isDown() && NodeFacts.of(node).isKnown())
-            .map(node -> NodeFacts.of(node).asReceiver(node.address()))
+            .filter(node -> !node.isDown() && node.info().isKnown())
+            .map(node -> node.info().asReceiver(node.address()))
             .toList();
     Map<String, String> fields =
         new LinkBriefing(

@@ -108,7 +108,7 @@ record StandbyCommands(ManagementCommands management, LongSupplier clock) {
   private static Stream<NodeMemory> promotable(PrimaryView master) {
     return master
         .nodes()
-        .filter(node -> !node.isDown() && (node.isPrimary() || node.priority() != 0))
+        .filter(node -> !node.isDown() && (node.isPrimary() || node.info().priority() != 0))
         .map(node -> new NodeMemory(master, node));
   }
 }

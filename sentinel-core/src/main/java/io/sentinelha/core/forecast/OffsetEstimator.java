@@ -18,17 +18,18 @@ record OffsetEstimator(List<NodeView> nodes) {
 
   /** The expected offset of a replica whose link is up. */
   long of(NodeView replica) {
-    long own = replica.offset();
+    long own = replica.info().offset();
     long most = own;
     for (NodeView other : nodes) {
       long seen =
           other
+              .info()
               .history()
-              .filter(h -> replica.history().map(History::id).equals(Optional.of(h.id())))
-              .map(h -> Math.max(h.offset(), other.offset()))
+              .filter(h -> replica.info().history().map(History::id).equals(Optional.of(h.id())))
+              .map(h -> Math.max(h.offset(), other.info().offset()))
               .orElse(own);
       if (seen > own) {
-        if (other.infoAt() <= replica.infoAt() - REPLICATION_DELAY_MILLIS) {
+        if (other.info().receivedAt() <= replica.info().receivedAt() - REPLICATION_DELAY_MILLIS) {
           return own;
         }
         most = Math.max(most, seen);

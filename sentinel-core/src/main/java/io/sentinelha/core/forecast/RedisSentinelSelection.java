@@ -39,15 +39,15 @@ public final class RedisSentinelSelection {
     } else if (!replica.link().connected()
         || now - replica.link().lastValidReply() > LONGEST_SILENCE_MILLIS) {
       exclusion = "no recent valid reply";
-    } else if (replica.priority() == 0) {
+    } else if (replica.info().priority() == 0) {
       exclusion = "priority 0: never to be promoted";
-    } else if (replica.infoAt() < 0) {
+    } else if (replica.info().receivedAt() < 0) {
       exclusion = "it has not answered INFO";
-    } else if (replica.linkDownMillis() > longestWithoutLink) {
+    } else if (replica.info().linkDownMillis() > longestWithoutLink) {
       exclusion = "disconnected from its master for too long";
     }
     Optional<String> doubt =
-        replica.linkDownMillis() < 0
+        replica.info().linkDownMillis() < 0
             ? Optional.of("not synchronized since it restarted or was demoted")
             : Optional.empty();
     return new Eligibility(
@@ -63,15 +63,15 @@ public final class RedisSentinelSelection {
     return master.replicas().stream()
         .filter(replica -> master.eligibilityOf(replica).exclusion().isEmpty())
         .min(
-            Comparator.comparingInt(NodeView::priority)
+            Comparator.<NodeView>comparingInt(replica -> replica.info().priority())
                 .thenComparingLong(replica -> -offset(master, replica))
-                .thenComparing(NodeView::runId, String.CASE_INSENSITIVE_ORDER));
+                .thenComparing(replica -> replica.info().runId(), String.CASE_INSENSITIVE_ORDER));
   }
 
   private static long offset(PrimaryView master, NodeView replica) {
-    return replica.replicationUp()
+    return replica.info().status().isUp()
         ? new OffsetEstimator(master.nodes().toList()).of(replica)
-        : replica.offset();
+        : replica.info().offset();
   }
 
   /** What would happen if the master failed now. Each sentinel that is up agrees and votes. */
@@ -116,15 +116,15 @@ public final class RedisSentinelSelection {
         best.equals(Optional.of(replica)) ? Judgement.CHOSEN : Judgement.PASSED_OVER;
     String merits =
         "priority "
-            + replica.priority()
+            + replica.info().priority()
             + ", offset "
-            + replica.offset()
+            + replica.info().offset()
             + eligibility.doubt().map(why -> ", " + why).orElse("");
     return new ReplicaForecast(
         replica.address(),
         eligibility.exclusion().isPresent() ? Judgement.EXCLUDED : judgement,
         eligibility.exclusion().orElse(merits),
-        replica.priority(),
-        replica.offset());
+        replica.info().priority(),
+        replica.info().offset());
   }
 }

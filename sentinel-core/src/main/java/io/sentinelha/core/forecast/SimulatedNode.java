@@ -6,20 +6,25 @@ import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.FileSettings;
 import io.sentinelha.core.engine.History;
+import io.sentinelha.core.engine.LastInfo;
 import io.sentinelha.core.engine.LinkRequest;
+import io.sentinelha.core.engine.NodeFacts.Link;
+import io.sentinelha.core.engine.NodeFacts.Replicas;
+import io.sentinelha.core.engine.NodeFacts.Replication;
+import io.sentinelha.core.engine.NodeFacts.Server;
+import io.sentinelha.core.engine.NodeFacts.Sync;
+import io.sentinelha.core.engine.NodeFacts.Upstream;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
-import io.sentinelha.core.info.NodeFacts;
 import io.sentinelha.core.whatif.Responsiveness;
 import io.sentinelha.quorum.view.Position;
 import io.sentinelha.quorum.view.Rank;
 import io.sentinelha.quorum.view.Report;
 import io.sentinelha.quorum.view.Term;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -51,10 +56,15 @@ final class SimulatedNode implements SimulatedParty {
 
   private SimulatedNode(NodeView node, boolean inFullSync, Endpoint dead, Event.Cause end) {
     this.last =
-        node.infoAt() < 0
+        node.info().receivedAt() < 0
             ? Optional.empty()
             : Optional.of(
-                infoOf(node, node.follows(), node.replicationUp(), node.history(), inFullSync));
+                infoOf(
+                    node,
+                    node.follows(),
+                    node.info().status().isUp(),
+                    node.info().history(),
+                    inFullSync));
     this.dead = dead;
     this.end = end;
   }
@@ -65,7 +75,8 @@ final class SimulatedNode implements SimulatedParty {
     SimulatedNode actor = new SimulatedNode(node, false, node.address(), end);
     // An earlier offset, which only the current replicas have reached, replaces the offset log.
     actor.earlier =
-        node.history()
+        node.info()
+            .history()
             .map(own ->
                 new History(own.id(), own.previousId(), currentFrom(master, own), own.forkedAt()))
             .map(then -> infoOf(node, node.follows(), false, Optional.of(then), false));
@@ -75,8 +86,8 @@ final class SimulatedNode implements SimulatedParty {
   private static long currentFrom(PrimaryView primary, History master) {
     return primary.replicas().stream()
         .filter(r -> !r.isDown() && !primary.eligibilityOf(r).isLagging())
-        .filter(r -> r.history().map(History::id).equals(Optional.of(master.id())))
-        .mapToLong(NodeView::offset)
+        .filter(r -> r.info().history().map(History::id).equals(Optional.of(master.id())))
+        .mapToLong(replica -> replica.info().offset())
         .reduce(master.offset(), Math::min);
   }
 
@@ -103,55 +114,61 @@ final class SimulatedNode implements SimulatedParty {
         new SimulatedNode(node, eligibility.inFullSync(), dead, Event.Cause.UNREACHABLE);
     actor.alive =
         Responsiveness.answers(node.link(), node.isDown(), settings.downAfterMillis(), liveNow);
-    actor.reportAge = liveNow - node.infoAt();
-    actor.reports = node.infoAt() >= 0 && actor.reportAge <= REPORTS_EXPECTED_WITHIN * infoPeriod;
-    actor.connectedOffset = eligibility.isLagging() ? node.offset() : furthest.of(node);
-    if (actor.reports && node.hasFollowed() && !node.replicationUp()) {
-      actor.earlier = Optional.of(infoOf(node, Optional.of(dead), true, node.history(), false));
+    actor.reportAge = liveNow - node.info().receivedAt();
+    actor.reports =
+        node.info().receivedAt() >= 0 && actor.reportAge <= REPORTS_EXPECTED_WITHIN * infoPeriod;
+    actor.connectedOffset = eligibility.isLagging() ? node.info().offset() : furthest.of(node);
+    if (actor.reports && node.hasFollowed() && !node.info().status().isUp()) {
+      actor.earlier =
+          Optional.of(infoOf(node, Optional.of(dead), true, node.info().history(), false));
     }
     return actor;
   }
 
+  /** The node's last INFO, without the replicas and the zone, which the dry run already knows. */
   private static NodeInfo infoOf(
       NodeView node,
       Optional<Endpoint> follows,
       boolean isLinked,
       Optional<History> history,
       boolean inFullSync) {
-    NodeFacts facts = NodeFacts.of(node);
-    return new NodeInfo(
-        Optional.of(node.runId()),
-        "", // The dry run has all zones in its settings.
-        Optional.of(node.reportedRole()),
-        List.of(), // The replicas are already known.
-        node.linkDownMillis() / MILLIS_PER_SECOND,
-        follows,
-        Optional.of(isLinked),
-        OptionalInt.of(node.priority()),
-        OptionalLong.of(node.offset()),
-        Optional.of(node.announced()),
-        false, // The dry run covers the master's failure, not its return.
-        history,
-        OptionalInt.empty(),
-        "",
-        node.isIncomplete(),
-        false,
-        node.isLoading(),
-        inFullSync,
-        node.isInCluster(),
-        node.keys(),
-        false,
-        false,
-        0,
-        false,
-        facts.lossless().report(),
-        0,
-        false,
-        facts.keyspace().stats(),
-        List.of(),
-        Map.of(),
-        List.of(),
-        false);
+    LastInfo info = node.info();
+    return info.reply()
+        .with(
+            new Server(
+                info.runId(),
+                "",
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                0,
+                Optional.empty(),
+                info.server().isInCluster(),
+                false),
+            new Replication(
+                Optional.of(node.reportedRole()),
+                history,
+                OptionalLong.empty(),
+                List.of(),
+                Replicas.NONE,
+                false),
+            new Upstream(
+                // The dry run covers the master's failure, not its return.
+                new Link(
+                    follows,
+                    Optional.of(isLinked),
+                    info.linkDownMillis() / MILLIS_PER_SECOND,
+                    false,
+                    false),
+                Optional.empty(),
+                OptionalInt.of(info.priority()),
+                OptionalLong.of(info.offset()),
+                Optional.of(info.status().announced()),
+                false,
+                info.isIncomplete(),
+                new Sync(inFullSync, 0, 0)),
+            info.keyspace(),
+            info.lossless().with(info.report(), 0));
   }
 
   @Override
@@ -242,7 +259,7 @@ final class SimulatedNode implements SimulatedParty {
             .map(LinkRequest.FetchStream::history)
             .filter(h -> !h.isEmpty())
             .orElse(last.position().history());
-    boolean grows = info.linkUp().orElse(false) && !last.rank().equals(Rank.NONE);
+    boolean grows = info.upstream().link().isUp() && !last.rank().equals(Rank.NONE);
     return new Report(
         last.id(),
         promised.orElse(last.promised()),
@@ -254,62 +271,47 @@ final class SimulatedNode implements SimulatedParty {
   }
 
   private NodeInfo report(NodeInfo info, long now) {
-    return new NodeInfo(
-        info.runId(),
-        info.zone(),
-        promoted ? Optional.of(Role.PRIMARY) : demotedFor.map(at -> Role.REPLICA).or(info::role),
-        info.replicas(),
-        demotedFor.isPresent() ? -1 : linkDownSeconds(info, now),
-        demotedFor.or(() -> pointedAt).or(info::primary),
-        info.linkUp().map(up -> up && !replicatesFromFailed(info)),
-        info.priority(),
-        offset(info),
-        info.announced(),
-        info.refusesEmpty(),
-        info.history(),
-        info.goodReplicas(),
-        "",
-        info.isIncomplete(),
-        info.keepsMore(),
-        info.isLoading(),
-        info.isSyncing(),
-        info.isInCluster(),
-        info.keys(),
-        false,
-        false,
-        fencedIn,
-        info.isLongUp(),
-        info.report().map(last -> advance(last, info)),
-        0,
-        false,
-        info.keyStats(),
-        List.of(),
-        Map.of(),
-        List.of(),
-        false);
+    Link before = info.upstream().link();
+    Link link =
+        new Link(
+            demotedFor.or(() -> pointedAt).or(before::master),
+            before.up().map(up -> up && !replicatesFromFailed(info)),
+            demotedFor.isPresent() ? -1 : linkDownSeconds(info, now),
+            false,
+            false);
+    Optional<Role> role =
+        promoted
+            ? Optional.of(Role.PRIMARY)
+            : demotedFor.map(_ -> Role.REPLICA).or(info.replication()::role);
+    return info.with(
+        info.server(),
+        info.replication().with(role, info.history()),
+        info.upstream().with(link, offset(info)),
+        info.keyspace(),
+        info.lossless().with(info.report().map(last -> advance(last, info)), fencedIn));
   }
 
   private OptionalLong offset(NodeInfo info) {
     if (fetched.isPresent()) {
       return OptionalLong.of(fetched.get().offset());
     }
-    boolean connected = info.linkUp().orElse(false) && replicatesFromFailed(info);
-    return connected ? OptionalLong.of(connectedOffset) : info.replicaOffset();
+    boolean connected = info.upstream().link().isUp() && replicatesFromFailed(info);
+    return connected ? OptionalLong.of(connectedOffset) : info.upstream().offset();
   }
 
   private boolean replicatesFromFailed(NodeInfo info) {
-    return info.primary().equals(Optional.of(dead));
+    return info.upstream().link().master().equals(Optional.of(dead));
   }
 
   private long linkDownSeconds(NodeInfo info, long now) {
-    if (info.linkDownSeconds() < 0) {
-      return info.linkDownSeconds(); // It has never connected, and now cannot.
+    if (info.upstream().link().downSeconds() < 0) {
+      return info.upstream().link().downSeconds(); // It has never connected, and now cannot.
     }
-    if (info.linkUp().orElse(false)) {
+    if (info.upstream().link().isUp()) {
       return replicatesFromFailed(info) ? now / MILLIS_PER_SECOND : 0;
     }
-    return info.role().equals(Optional.of(Role.REPLICA))
-        ? info.linkDownSeconds() + (reportAge + now) / MILLIS_PER_SECOND
-        : info.linkDownSeconds();
+    return info.isReplica()
+        ? info.upstream().link().downSeconds() + (reportAge + now) / MILLIS_PER_SECOND
+        : info.upstream().link().downSeconds();
   }
 }

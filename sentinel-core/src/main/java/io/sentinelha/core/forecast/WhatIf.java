@@ -113,7 +113,7 @@ public final class WhatIf {
         .map(usual ->
             master.replicas().stream()
                     .filter(replica -> replica.address().equals(usual.replica()))
-                    .anyMatch(replica -> replica.isDown() || replica.priority() == 0)
+                    .anyMatch(replica -> replica.isDown() || replica.info().priority() == 0)
                 ? usual
                 : new Verdict(
                     usual.replica(),
@@ -206,7 +206,7 @@ public final class WhatIf {
       reason = LeftAlone.UNRELATED.text();
     }
     return new ReplicaForecast(
-        replica.address(), judgement, reason, replica.priority(), replica.offset());
+        replica.address(), judgement, reason, replica.info().priority(), replica.info().offset());
   }
 
   /** Replaces ages on the simulated clock by real ones. */
@@ -216,8 +216,8 @@ public final class WhatIf {
             ? "down, for " + (now - replica.downSince()) + " ms"
             : "down by then: silent for " + (now - replica.link().lastValidReply()) + " ms";
     return reason
-        .replaceFirst("INFO \\d+ ms old", "INFO " + (now - replica.infoAt()) + " ms old")
-        .replaceFirst("too old: \\d+ ms", "too old: " + (now - replica.infoAt()) + " ms")
+        .replaceFirst("INFO \\d+ ms old", "INFO " + (now - replica.info().receivedAt()) + " ms old")
+        .replaceFirst("too old: \\d+ ms", "too old: " + (now - replica.info().receivedAt()) + " ms")
         .replaceFirst(
             "reply \\d+ ms ago", "reply " + (now - replica.link().lastValidReply()) + " ms ago")
         .replaceFirst("down, for \\d+ ms", down);

@@ -178,7 +178,7 @@ public final class HelloAuthenticator {
 
   private synchronized List<Event> identified(Event.InfoAnswered info) {
     NodeChannels node = current(info.link(), ChannelKind.COMMAND, info.attempt());
-    Optional<String> runId = info.info().flatMap(NodeInfo::runId);
+    Optional<String> runId = info.info().map(NodeInfo::runId).filter(id -> !id.isEmpty());
     if (node == null || runId.isEmpty() || runId.equals(node.runId)) {
       return List.of(info);
     }

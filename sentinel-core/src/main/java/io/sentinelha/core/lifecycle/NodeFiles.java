@@ -40,10 +40,10 @@ public record NodeFiles(Kind kind, String replicationId, long offset) {
    * @param node the master that has these files, as it was last seen
    */
   boolean areBehind(NodeView replica, NodeView node) {
-    if (replica.keys().orElse(0) == 0 || replica.history().isEmpty()) {
+    if (replica.info().keys().orElse(0) == 0 || replica.info().history().isEmpty()) {
       return false;
     }
-    History theirs = replica.history().get();
+    History theirs = replica.info().history().get();
     boolean replicatesFromNode = replica.follows().equals(Optional.of(node.address()));
     if (kind == Kind.SNAPSHOT && replicatesFromNode && theirs.offset() <= 1) {
       // It has loaded an append-only file, which has no position but gets every write.
@@ -51,7 +51,7 @@ public record NodeFiles(Kind kind, String replicationId, long offset) {
     }
     if (equals(SNAPSHOT_WITHOUT_ID)) {
       // The master's last history began after this snapshot, when a replica attached.
-      return node.history().filter(last -> last.id().equals(theirs.id())).isPresent();
+      return node.info().history().filter(last -> last.id().equals(theirs.id())).isPresent();
     }
     boolean hasMoreOfSameId = theirs.heldOf(replicationId) > offset;
     return switch (kind) {

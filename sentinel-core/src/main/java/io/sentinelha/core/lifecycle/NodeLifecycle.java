@@ -25,13 +25,13 @@ public record NodeLifecycle(Confirmations group, NodeAddress node) {
 
   /** The role of a running node, once this supervisor and the master can rely on this process. */
   public NodeAnswer ready(String runId) {
-    Optional<NodeView> known = node.in(master()).filter(n -> n.runId().equals(runId));
+    Optional<NodeView> known = node.in(master()).filter(n -> n.info().runId().equals(runId));
     if (known.filter(group::answers).isEmpty()) {
       return tryAgain("the supervisor does not reach this process");
     }
     NodeView self = known.get();
     if (self.isPrimary()) {
-      return self.reportedRole() == Role.PRIMARY && !self.isLoading()
+      return self.reportedRole() == Role.PRIMARY && !self.info().isLoading()
           ? NodeAnswer.of(Kind.MASTER)
           : tryAgain("this master is loading its data, or runs as a replica");
     }

@@ -7,7 +7,6 @@ import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.LeftAlone;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
-import io.sentinelha.core.info.NodeFacts;
 import io.sentinelha.core.lifecycle.NodeAnswer.Kind;
 import io.sentinelha.core.whatif.Confirmations;
 import java.util.List;
@@ -56,7 +55,7 @@ public record NodeStart(
   private boolean startsWithoutRole() {
     return master().settings().isLossless()
         && master().rememberedView().isEmpty()
-        && master().nodes().allMatch(n -> NodeFacts.of(n).lossless().report().isEmpty())
+        && master().nodes().allMatch(n -> n.info().report().isEmpty())
         && !master().replicas().isEmpty()
         && node.in(master()).isPresent();
   }
@@ -115,7 +114,7 @@ public record NodeStart(
 
   private NodeAnswer withoutFiles() {
     boolean areRunning = absent().isEmpty();
-    if (areRunning && candidates().stream().allMatch(r -> r.keys().orElse(1) == 0)) {
+    if (areRunning && candidates().stream().allMatch(r -> r.info().keys().orElse(1) == 0)) {
       return NodeAnswer.of(Kind.MASTER);
     }
     String why = "this node was the master and has no data, so a replica must take over. ";
@@ -137,7 +136,8 @@ public record NodeStart(
   /** Whether the supervisors will replace the master without being asked, or cannot tell yet. */
   private boolean mayFailOver() {
     return group.promotable().findAny().isPresent()
-        || candidates().stream().anyMatch(replica -> replica.infoAt() < 0 && !replica.isDown());
+        || candidates().stream()
+            .anyMatch(replica -> replica.info().receivedAt() < 0 && !replica.isDown());
   }
 
   private boolean isOverdue() {
@@ -160,7 +160,7 @@ public record NodeStart(
   }
 
   private boolean isReady(NodeView replica) {
-    return group.answers(replica) && !replica.isLoading();
+    return group.answers(replica) && !replica.info().isLoading();
   }
 
   /** The candidates whose data is not known yet. */
@@ -170,7 +170,7 @@ public record NodeStart(
 
   private List<NodeView> candidates() {
     return master().replicas().stream()
-        .filter(replica -> replica.priority() > 0 && !node.matches(replica.address()))
+        .filter(replica -> replica.info().priority() > 0 && !node.matches(replica.address()))
         .toList();
   }
 

@@ -25,7 +25,7 @@ public record StopRequests(Map<Endpoint, Request> asked, Map<Endpoint, Request> 
 
   /** A permission is not extended, so that two nodes with one vote each do not block each other. */
   public StopRequests with(NodeView node, boolean mayStop, long now) {
-    Request request = new Request(node.runId(), now);
+    Request request = new Request(node.info().runId(), now);
     boolean isNewPermission = mayStop && !isAllowed(node, now);
     return new StopRequests(
         put(asked, node, request), isNewPermission ? put(allowed, node, request) : allowed);
@@ -55,7 +55,7 @@ public record StopRequests(Map<Endpoint, Request> asked, Map<Endpoint, Request> 
 
   private static boolean isValid(Map<Endpoint, Request> requests, NodeView node, long now) {
     return find(requests, node)
-        .filter(last -> last.runId.equals(node.runId()) && now - last.at < VALID_MILLIS)
+        .filter(last -> last.runId.equals(node.info().runId()) && now - last.at < VALID_MILLIS)
         .isPresent();
   }
 

@@ -5,7 +5,6 @@ import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
-import io.sentinelha.core.info.NodeFacts;
 import io.sentinelha.core.link.Answer;
 import io.sentinelha.core.status.Finding;
 import io.sentinelha.core.status.FindingCode;
@@ -304,8 +303,7 @@ final class DriftProbe {
 
   private CompletableFuture<NodeReplies> ask(
       NodeView node, boolean withUsers, Consumer<Query> onAnswer, Consumer<Refusal> onFailure) {
-    boolean hasUsers =
-        NodeFacts.of(node).server().version().map(ServerVersion::hasUsers).orElse(true);
+    boolean hasUsers = node.info().server().version().map(ServerVersion::hasUsers).orElse(true);
     return query(node, SETTINGS, onAnswer, onFailure)
         .thenCombine(
             withUsers && hasUsers
@@ -317,11 +315,12 @@ final class DriftProbe {
                 settings.put(pairs.get(i), pairs.get(i + 1));
               }
               // The last INFO may be older than the settings, and than a change of the priority.
-              String priority = settings.getOrDefault("replica-priority", "" + node.priority());
+              String priority =
+                  settings.getOrDefault("replica-priority", "" + node.info().priority());
               return new NodeReplies(
                   node.address(),
                   !priority.equals("0"),
-                  new NodeSettings(settings, NodeFacts.of(node)),
+                  new NodeSettings(settings, node.info()),
                   users);
             });
   }

@@ -2,12 +2,12 @@ package io.sentinelha.core.runtime;
 
 import io.sentinelha.core.acl.NodePermission;
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.NodeFacts.Voting;
+import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PeerView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
-import io.sentinelha.core.info.NodeFacts;
-import io.sentinelha.core.info.NodeFacts.Voting;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -83,7 +83,7 @@ final class HealthProbe {
     Map<Endpoint, Boolean> abstains = new HashMap<>();
     Set<Endpoint> inTilt = new HashSet<>();
     infos.forEach((peer, info) -> {
-      Voting voting = NodeFacts.parse(info).voting();
+      Voting voting = NodeInfo.parse(info).voting();
       abstains.put(peer, voting.abstains());
       if (voting.isInTilt()) {
         inTilt.add(peer);
@@ -101,7 +101,7 @@ final class HealthProbe {
             masters.stream()
                 .filter(master -> !master.settings().enforcedGuard().isOn())
                 .flatMap(PrimaryView::nodes)
-                .filter(node -> !node.isDown() && node.goodReplicas() >= 0)
+                .filter(node -> !node.isDown() && node.info().replicas().good() >= 0)
                 .map(NodeView::address),
             MIN_REPLICAS,
             maxAgeMillis,
@@ -140,7 +140,8 @@ final class HealthProbe {
   CompletableFuture<?> resolveMasters(Collection<PrimaryView> masters) {
     return CompletableFuture.allOf(
         masters.stream()
-            .filter(m -> m.replicas().stream().anyMatch(r -> !r.isDown() && !r.replicationUp()))
+            .filter(
+                m -> m.replicas().stream().anyMatch(r -> !r.isDown() && !r.info().status().isUp()))
             .map(
                 master -> nodes.get().links().lookUp(master.address().host()).toCompletableFuture())
             .toArray(CompletableFuture<?>[]::new));

@@ -432,7 +432,9 @@ final class LiveOverview implements Overview, AutoCloseable {
   private boolean hasInfoOlderThan(String name, long moment) {
     PrimaryView master = view().primaries().get(name);
     return master != null
-        && master.nodes().anyMatch(n -> !n.isDown() && n.link().connected() && n.infoAt() < moment);
+        && master
+            .nodes()
+            .anyMatch(n -> !n.isDown() && n.link().connected() && n.info().receivedAt() < moment);
   }
 
   @Override

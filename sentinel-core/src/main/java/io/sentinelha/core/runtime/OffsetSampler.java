@@ -26,12 +26,14 @@ final class OffsetSampler {
   Map<String, OffsetLog> sample(Collection<PrimaryView> masters) {
     for (PrimaryView master : masters) {
       NodeView node = master.node();
-      node.history()
+      node.info()
+          .history()
           .ifPresent(own ->
               logs.compute(
                   master.name(),
                   (name, log) ->
-                      (log == null ? OffsetLog.EMPTY : log).with(own, node.infoAt(), KEPT_MILLIS)));
+                      (log == null ? OffsetLog.EMPTY : log)
+                          .with(own, node.info().receivedAt(), KEPT_MILLIS)));
     }
     return Collections.unmodifiableMap(logs);
   }

@@ -4,7 +4,6 @@ import io.sentinelha.core.acl.NodePermission;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
-import io.sentinelha.core.info.NodeFacts;
 import io.sentinelha.core.link.Answer;
 import io.sentinelha.core.status.Observations;
 import io.sentinelha.core.status.Precheck;
@@ -51,8 +50,8 @@ record PrecheckProbe(
                 new NodeConfig(
                     node.address(),
                     contact(node, replies),
-                    node.priority(),
-                    NodeFacts.of(node),
+                    node.info().priority(),
+                    node.info(),
                     replies.stream().map(Answer::value).toList(),
                     errors,
                     certificate));

@@ -2,11 +2,9 @@ package io.sentinelha.core.runtime;
 
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.NodeInfo;
-import io.sentinelha.core.info.NodeFacts;
 import io.sentinelha.core.status.health.StockLosslessFindings.Start;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
@@ -43,7 +41,7 @@ final class ServerStarts {
 
   /** Knowing the processes of every group lets it notice the first restart after a conversion. */
   void onInfo(Endpoint node, NodeInfo info) {
-    if (info.role().isPresent() && noteRun(node, info)) {
+    if (info.replication().role().isPresent() && noteRun(node, info)) {
       onConnected(node);
     }
   }
@@ -51,16 +49,18 @@ final class ServerStarts {
   /** Returns whether the process is new. */
   private synchronized boolean noteRun(Endpoint node, NodeInfo info) {
     Run last = runs.get(node);
-    Optional<String> id = info.runId().filter(now -> last == null || !last.id.equals(now));
-    id.ifPresent(now -> runs.put(node, new Run(now, last != null, Start.UNKNOWN)));
-    return id.isPresent();
+    boolean isNew = !info.isFrom(last == null ? "" : last.id);
+    if (isNew) {
+      runs.put(node, new Run(info.runId(), last != null, Start.UNKNOWN));
+    }
+    return isNew;
   }
 
   /** A server's first start has a role, through which the supervisors find it. */
   private synchronized void judge(Endpoint node, NodeInfo info) {
     noteRun(node, info);
-    if (NodeFacts.of(info).upstream().replicaOfCalls() == 0) {
-      boolean hasRole = info.primary().map(Endpoint::isReachable).orElse(true);
+    if (info.clients().replicaOfCalls() == 0) {
+      boolean hasRole = info.upstream().link().master().map(Endpoint::isReachable).orElse(true);
       runs.computeIfPresent(
           node,
           (any, run) ->

@@ -1,6 +1,6 @@
 package io.sentinelha.core.runtime;
 
-import io.sentinelha.core.info.NodeFacts;
+import io.sentinelha.core.engine.NodeInfo;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -89,7 +89,7 @@ final class StrandedClients {
   private boolean hasRisen(String errorStats) {
 
     long before = errors;
-    errors = NodeFacts.parse(errorStats).clients().readOnlyErrors();
+    errors = NodeInfo.parse(errorStats).clients().readOnlyErrors();
     return errors > before;
   }
 

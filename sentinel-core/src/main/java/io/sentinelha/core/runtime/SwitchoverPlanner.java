@@ -5,14 +5,14 @@ import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.HandoverRequest;
 import io.sentinelha.core.engine.HelloMessage;
 import io.sentinelha.core.engine.LinkId;
+import io.sentinelha.core.engine.NodeFacts.Handover;
+import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.core.engine.switchover.SwitchoverFacts;
 import io.sentinelha.core.engine.switchover.SwitchoverPlan;
 import io.sentinelha.core.engine.switchover.TargetRequest;
 import io.sentinelha.core.engine.switchover.Waiver;
-import io.sentinelha.core.info.NodeFacts;
-import io.sentinelha.core.info.NodeFacts.Handover;
 import io.sentinelha.core.whatif.Confirmations;
 import io.sentinelha.core.whatif.StopVerdict;
 import io.sentinelha.core.whatif.Successors;
@@ -88,7 +88,7 @@ final class SwitchoverPlanner {
     nodes.get().send(master.address(), List.of("INFO", "replication"), info::complete);
     info.completeOnTimeout(Optional.empty(), INFO_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
         .thenAccept(reply -> {
-          if (NodeFacts.parse(String.join("\n", reply.orElse(List.of())))
+          if (NodeInfo.parse(String.join("\n", reply.orElse(List.of())))
               .handover()
               .millisLeft()
               .isPresent()) {
@@ -171,10 +171,12 @@ final class SwitchoverPlanner {
   private boolean isWorthWaiting(Confirmations group, long asked) {
     NodeView master = group.master().node();
     boolean isRunning = master.link().connected() && !master.isDown();
-    Handover handover = NodeFacts.of(master).handover();
+    Handover handover = master.info().handover();
     // An INFO from before the request does not show the master's patience yet.
     boolean isPatient =
-        master.infoAt() < asked ? handover.isEnabled() : handover.millisLeft().orElse(0) > 0;
+        master.info().receivedAt() < asked
+            ? handover.isEnabled()
+            : handover.millisLeft().orElse(0) > 0;
     return isRunning && isPatient && verdict(group.provenSince(asked)).isNo();
   }
 

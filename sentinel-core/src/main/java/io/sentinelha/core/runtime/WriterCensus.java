@@ -4,7 +4,6 @@ import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.IpLiteral;
 import io.sentinelha.core.engine.ProxyState;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
-import io.sentinelha.core.info.NodeFacts;
 import io.sentinelha.core.status.ProxyHealth;
 import java.util.HashMap;
 import java.util.List;
@@ -66,7 +65,7 @@ final class WriterCensus {
   }
 
   private CompletableFuture<Optional<Map<String, Long>>> read(PrimaryView group) {
-    if (group.node().isDown() || NodeFacts.of(group.node()).clients().connected() > MAX_CLIENTS) {
+    if (group.node().isDown() || group.node().info().clients().connected() > MAX_CLIENTS) {
       return CompletableFuture.completedFuture(Optional.empty());
     }
     return nodes

@@ -1,10 +1,9 @@
 package io.sentinelha.core.whatif;
 
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.ListedReplica;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
-import io.sentinelha.core.info.ListedReplica;
-import io.sentinelha.core.info.NodeFacts;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -21,7 +20,7 @@ final class AttachedReplicas {
    */
   static Map<Endpoint, ListedReplica> of(PrimaryView master) {
     Map<Endpoint, ListedReplica> lines = new LinkedHashMap<>();
-    for (ListedReplica line : NodeFacts.of(master.node()).replication().listed()) {
+    for (ListedReplica line : master.node().info().replication().listed()) {
       if (!line.isSnapshotChannel() && line.lagSeconds() >= 0) {
         line.address().ifPresent(address -> lines.put(address, line));
       }
@@ -32,7 +31,9 @@ final class AttachedReplicas {
           .ifPresent(line -> known.put(replica.address(), line));
     }
     for (NodeView replica : master.replicas()) {
-      if (!known.containsKey(replica.address()) && !replica.isDown() && replica.replicationUp()) {
+      if (!known.containsKey(replica.address())
+          && !replica.isDown()
+          && replica.info().status().isUp()) {
         lines.values().stream()
             .filter(line -> line.port() == replica.address().port() && !known.containsValue(line))
             .findFirst()

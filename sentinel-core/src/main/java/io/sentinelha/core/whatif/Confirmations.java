@@ -3,6 +3,7 @@ package io.sentinelha.core.whatif;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Guard;
 import io.sentinelha.core.engine.History;
+import io.sentinelha.core.engine.ListedReplica;
 import io.sentinelha.core.engine.Restraint;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
@@ -11,8 +12,6 @@ import io.sentinelha.core.engine.model.OffsetLog;
 import io.sentinelha.core.engine.switchover.SwitchoverPlan;
 import io.sentinelha.core.engine.switchover.TargetRequest;
 import io.sentinelha.core.engine.switchover.Waiver;
-import io.sentinelha.core.info.ListedReplica;
-import io.sentinelha.core.info.NodeFacts;
 import io.sentinelha.quorum.standby.GroupRole;
 import io.sentinelha.quorum.standby.WriteStop;
 import io.sentinelha.quorum.view.Report;
@@ -74,10 +73,7 @@ public final class Confirmations {
     this.now = now;
     this.provenSince = provenSince;
     this.attached = AttachedReplicas.of(master);
-    master
-        .nodes()
-        .forEach(
-            n -> NodeFacts.of(n).lossless().report().ifPresent(r -> reports.put(n.address(), r)));
+    master.nodes().forEach(n -> n.info().report().ifPresent(r -> reports.put(n.address(), r)));
     master.replicas().forEach(r -> judge(r).ifPresent(why -> obstacles.put(r.address(), why)));
   }
 
@@ -119,14 +115,14 @@ public final class Confirmations {
   public boolean awaitsSource(NodeView replica) {
     return master.standby().isStandby()
         && master.standby().feed().filter(feed -> !feed.isUp()).isPresent()
-        && !replica.replicationUp()
-        && !replica.isLoading()
+        && !replica.info().status().isUp()
+        && !replica.info().isLoading()
         && replica.follows().equals(Optional.of(master.address()));
   }
 
   /** If such a replica counted as ready, a rolling restart would erase a standby's last copy. */
   public boolean lacksAllData(NodeView replica) {
-    return replica.keys().orElse(0) == 0 && master.node().keys().orElse(0) > 0;
+    return replica.info().keys().orElse(0) == 0 && master.node().info().keys().orElse(0) > 0;
   }
 
   /** Whether a switchover has stopped this group. Without a record, only its master shows that. */
@@ -146,31 +142,31 @@ public final class Confirmations {
   }
 
   public boolean answers(NodeView node) {
-    return node.infoAt() >= Math.max(0, provenSince)
+    return node.info().receivedAt() >= Math.max(0, provenSince)
         && Responsiveness.answers(
             node.link(), node.isDown(), master.settings().downAfterMillis(), now);
   }
 
   private Optional<String> unlinked(NodeView replica) {
-    if (replica.isLoading()) {
+    if (replica.info().isLoading()) {
       return Optional.of("is loading its data");
     }
     ListedReplica line = attached.get(replica.address());
-    if (NodeFacts.of(replica).upstream().isSyncing() || (line != null && !line.isOnline())) {
+    if (replica.info().upstream().sync().isRunning() || (line != null && !line.isOnline())) {
       return Optional.of("is in a full sync");
     }
     // The master's list proves an absence only if it is not older than the connection.
     boolean isListed =
         line != null
-            || NodeFacts.of(master.node()).replication().connections().isEmpty()
-            || master.node().infoAt() < replica.infoAt() - SAMPLE_GAP_MILLIS;
+            || master.node().info().replication().connections().isEmpty()
+            || master.node().info().receivedAt() < replica.info().receivedAt() - SAMPLE_GAP_MILLIS;
     if (!isListed
         || replica.reportedRole() != Role.REPLICA
-        || !replica.replicationUp()
+        || !replica.info().status().isUp()
         || !replica.follows().equals(Optional.of(master.address()))) {
       return Optional.of("does not replicate from the master");
     }
-    if (replica.isIncomplete()) {
+    if (replica.info().isIncomplete()) {
       return Optional.of("could not run a command of the master");
     }
     return view()
@@ -210,7 +206,7 @@ public final class Confirmations {
   }
 
   private boolean lacksOverdueWrites(NodeView replica) {
-    long overdue = master.node().infoAt() - BEHIND_MILLIS;
+    long overdue = master.node().info().receivedAt() - BEHIND_MILLIS;
     return samples().anyMatch(s -> s.at() <= overdue && s.offset() > confirmed(replica));
   }
 
@@ -220,7 +216,7 @@ public final class Confirmations {
     }
     long confirmed = confirmed(replica);
     boolean hasWrites =
-        master.node().history().filter(own -> own.offset() <= confirmed).isPresent()
+        master.node().info().history().filter(own -> own.offset() <= confirmed).isPresent()
             || samples()
                 .anyMatch(
                     s -> s.at() >= provenSince - SAMPLE_GAP_MILLIS && s.offset() <= confirmed);
@@ -234,9 +230,9 @@ public final class Confirmations {
   long confirmed(NodeView replica) {
     ListedReplica line = attached.get(replica.address());
     long acknowledged = line == null ? -1 : line.offset();
-    boolean isInStream = replica.history().map(History::id).equals(stream());
+    boolean isInStream = replica.info().history().map(History::id).equals(stream());
     return isInStream && !confirmsFromDisk(replica)
-        ? Math.max(acknowledged, replica.offset())
+        ? Math.max(acknowledged, replica.info().offset())
         : acknowledged;
   }
 
@@ -246,7 +242,7 @@ public final class Confirmations {
   }
 
   private Optional<String> stream() {
-    return master.node().history().map(History::id);
+    return master.node().info().history().map(History::id);
   }
 
   /** Whether a write is answered only when replicas have it, by the master or by a proxy. */
@@ -272,7 +268,7 @@ public final class Confirmations {
   }
 
   private int configured(NodeView node) {
-    return node.goodReplicas() >= 0
+    return node.info().replicas().good() >= 0
         ? evidence.minReplicas().getOrDefault(node.address(), 1)
         : confirmsFromDisk(node) ? 1 : 0;
   }
@@ -350,16 +346,16 @@ public final class Confirmations {
   public boolean takesWrites(NodeView node) {
     return answers(node)
         && node.reportedRole() == Role.PRIMARY
-        && !node.isLoading()
-        && !NodeFacts.of(node).upstream().isReplicating() // A view shows a head as a master.
-        && !(isStopped() && node.goodReplicas() > 0)
-        && node.goodReplicas() != 0
+        && !node.info().isLoading()
+        && !node.info().isReplicating() // A view shows a head as a master.
+        && !(isStopped() && node.info().replicas().good() > 0)
+        && node.info().replicas().good() != 0
         && !awaitsTerm(node);
   }
 
   /** Whether a bundled server confirms nothing before an election, or before a replica returns. */
   public static boolean awaitsTerm(NodeView node) {
-    return NodeFacts.of(node).lossless().withholdsConfirmations();
+    return node.info().lossless().withholdsConfirmations();
   }
 
   private Optional<View> view() {
@@ -376,10 +372,10 @@ public final class Confirmations {
 
   /** Whether the node cannot write its append-only file. */
   public static boolean cannotSave(NodeView node) {
-    return NodeFacts.of(node).persistence().cannotWrite();
+    return node.info().persistence().cannotWrite();
   }
 
   public static boolean isRewriting(NodeView node) {
-    return NodeFacts.of(node).persistence().aof().isRewritePending();
+    return node.info().persistence().aof().isRewritePending();
   }
 }

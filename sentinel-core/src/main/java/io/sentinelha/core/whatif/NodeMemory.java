@@ -4,7 +4,6 @@ import io.sentinelha.core.engine.MemoryUse;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.core.engine.failover.MemoryFit;
-import io.sentinelha.core.info.NodeFacts;
 
 /** Applies {@link MemoryFit} to a node of a group, as if that node were promoted now. */
 public record NodeMemory(PrimaryView master, NodeView node) {
@@ -28,6 +27,6 @@ public record NodeMemory(PrimaryView master, NodeView node) {
   }
 
   private static MemoryUse useOf(NodeView node) {
-    return NodeFacts.of(node).keyspace().stats().memory();
+    return node.info().keyStats().memory();
   }
 }

@@ -5,7 +5,6 @@ import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
-import io.sentinelha.core.info.NodeFacts;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -96,7 +95,9 @@ public record StopVerdict(Answer answer, Cause cause, String reason) {
     if (!group.answers(node)) {
       return Optional.of("the master " + node.address() + " does not answer");
     }
-    return node.reportedRole() != Role.PRIMARY || node.isLoading() || Confirmations.awaitsTerm(node)
+    return node.reportedRole() != Role.PRIMARY
+            || node.info().isLoading()
+            || Confirmations.awaitsTerm(node)
         ? Optional.of("the master " + node.address() + " takes no writes now")
         : Optional.empty();
   }
@@ -127,7 +128,7 @@ public record StopVerdict(Answer answer, Cause cause, String reason) {
     if (shortfall.isPresent()) {
       return no(causeOfShortfall(group, successor.get()), "as the next master, " + shortfall.get());
     }
-    return NodeFacts.of(master.node()).handover().isEnabled() && !group.isPaused()
+    return master.node().info().handover().isEnabled() && !group.isPaused()
         ? YES
         : new StopVerdict(
             Answer.AFTER_SWITCHOVER, Cause.NONE, "it is the master, and needs a switchover first");

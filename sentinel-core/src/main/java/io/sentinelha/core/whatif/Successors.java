@@ -37,7 +37,7 @@ public record Successors(Confirmations group) {
     return new Candidate(
         replica.address(),
         master.zoneOf(replica.address()),
-        replica.priority(),
+        replica.info().priority(),
         group.confirmed(replica),
         !replica.isDown() && !replica.link().isLost(group.now()),
         master.eligibilityOf(replica).obstacle().isEmpty(),

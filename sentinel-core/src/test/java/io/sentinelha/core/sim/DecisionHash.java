@@ -39,9 +39,9 @@ final class DecisionHash {
   }
 
   private static long of(io.sentinelha.core.engine.NodeInfo info) {
-    return info.linkDownSeconds()
-        + 31 * info.replicaOffset().orElse(-1)
-        + 961L * info.replicas().size();
+    return info.upstream().link().downSeconds()
+        + 31 * info.upstream().offset().orElse(-1)
+        + 961L * info.replication().attached().all().size();
   }
 
   private static void rarer(Event event, RunJournal journal) {

@@ -21,8 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class EngineDiff {
 
   /** Fields that are derived from others or do not affect decisions. */
-  private static final Set<String> IGNORED_FIELDS =
-      Set.of("MonitoredMaster.view", "DataNode.infoText");
+  private static final Set<String> IGNORED_FIELDS = Set.of("MonitoredMaster.view", "NodeInfo.text");
 
   private final List<String> differences = new ArrayList<>();
   private final IdentityHashMap<Object, Object> seen = new IdentityHashMap<>();

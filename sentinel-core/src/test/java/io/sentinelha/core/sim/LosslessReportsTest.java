@@ -19,7 +19,6 @@ final class LosslessReportsTest {
 
   @BeforeEach
   void start() {
-    world.writesInfoText = true;
     group.start();
   }
 

@@ -8,7 +8,6 @@ import io.sentinelha.core.engine.EngineReply;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.Guard;
 import io.sentinelha.core.engine.PrimarySettings;
-import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.WriteSafety;
 import io.sentinelha.core.sim.SimulatedDataServer.StartupData;
 import java.util.Optional;
@@ -279,6 +278,7 @@ final class LosslessSecondFailureTest {
   }
 
   private static boolean isPromoting(SimulatedSupervisor supervisor) {
-    return supervisor.master(MASTER).replicas().stream().anyMatch(NodeView::beingPromoted);
+    return supervisor.master(MASTER).replicas().stream()
+        .anyMatch(each -> each.flags().beingPromoted());
   }
 }

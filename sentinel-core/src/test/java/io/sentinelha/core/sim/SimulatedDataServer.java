@@ -11,6 +11,16 @@ import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.KeyStats;
 import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.MemoryUse;
+import io.sentinelha.core.engine.NodeFacts;
+import io.sentinelha.core.engine.NodeFacts.Keyspace;
+import io.sentinelha.core.engine.NodeFacts.Link;
+import io.sentinelha.core.engine.NodeFacts.Loading;
+import io.sentinelha.core.engine.NodeFacts.Memory;
+import io.sentinelha.core.engine.NodeFacts.Replicas;
+import io.sentinelha.core.engine.NodeFacts.Replication;
+import io.sentinelha.core.engine.NodeFacts.Server;
+import io.sentinelha.core.engine.NodeFacts.Sync;
+import io.sentinelha.core.engine.NodeFacts.Upstream;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.SyncDelaySettings;
@@ -851,36 +861,7 @@ public final class SimulatedDataServer extends SimulatedHost {
     }
     boolean replica = follows.isPresent();
     History history = lacksReplicationId ? new History(runId, "", 0, -1) : data.history();
-    return new NodeInfo(
-        Optional.of(runId),
-        zone,
-        Optional.of(replica ? Role.REPLICA : Role.PRIMARY),
-        replicas,
-        replica ? replication.linkDownSeconds() : 0,
-        follows,
-        replica ? Optional.of(replication.isUp()) : Optional.empty(),
-        replica ? OptionalInt.of(priority) : OptionalInt.empty(),
-        replica
-            ? OptionalLong.of(lacksReplicationId || isFlushed ? 0 : data.offset())
-            : OptionalLong.empty(),
-        Optional.empty(),
-        false,
-        Optional.of(history),
-        guard.isOn() ? OptionalInt.of(goodReplicas()) : OptionalInt.empty(),
-        isBundled() && world.writesInfoText ? participant.infoText() : "",
-        false,
-        replica && replication.refusesMaster(),
-        isLoading(),
-        replica && replication.isLoading(),
-        false,
-        OptionalLong.of(data.keys()),
-        false,
-        false,
-        fence.isUp() ? fence.epoch() : 0,
-        world.scheduler.now() - startedAt >= NodeInfo.SETTLED_MILLIS,
-        isBundled() ? Optional.of(participant.report()) : Optional.empty(),
-        stats.changesSinceSave(data),
-        isFailingOver,
+    KeyStats keyStats =
         new KeyStats(
             data.expiring(),
             expired,
@@ -892,10 +873,66 @@ public final class SimulatedDataServer extends SimulatedHost {
             stats.moduleErrors(isFull),
             stats.backlogStart(isAlwaysRedis && replica && replication.linkDownSeconds() >= 0),
             memory.use(data.keys()),
-            uptimeMillis() <= Timings.RECONNECTED),
-        replication.synchronizing(),
-        Map.of(),
-        replication.silent(),
-        config.hasFile());
+            uptimeMillis() <= Timings.RECONNECTED);
+    Link link =
+        replica
+            ? new Link(
+                follows,
+                Optional.of(replication.isUp()),
+                replication.linkDownSeconds(),
+                false,
+                replication.refusesMaster())
+            : Link.NONE;
+    Replicas attached =
+        new Replicas(
+            replicas,
+            replication.synchronizing(),
+            replication.silent(),
+            guard.isOn() ? goodReplicas() : -1);
+    NodeInfo none = NodeInfo.NONE;
+    return new NodeInfo(
+        new Server(
+            runId,
+            zone,
+            Optional.empty(),
+            Optional.empty(),
+            List.of(),
+            0,
+            Optional.of(true).filter(_ -> config.hasFile()),
+            false,
+            uptimeMillis() >= NodeFacts.SETTLED_MILLIS),
+        none.clients(),
+        new Memory(keyStats.memory(), 0, 0, 0, 0),
+        none.persistence(),
+        new Loading(isLoading(), 0, 0, 0, 0),
+        new Replication(
+            Optional.of(replica ? Role.REPLICA : Role.PRIMARY),
+            Optional.of(history),
+            OptionalLong.empty(),
+            List.of(),
+            attached,
+            isFailingOver),
+        new Upstream(
+            link,
+            Optional.empty(),
+            replica ? OptionalInt.of(priority) : OptionalInt.empty(),
+            replica
+                ? OptionalLong.of(lacksReplicationId || isFlushed ? 0 : data.offset())
+                : OptionalLong.empty(),
+            Optional.empty(),
+            false,
+            false,
+            new Sync(replica && replication.isLoading(), 0, 0)),
+        new Keyspace(
+            OptionalLong.of(data.keys()),
+            Map.of(),
+            Map.of(),
+            0,
+            stats.changesSinceSave(data),
+            keyStats),
+        isBundled() ? participant.section(fence.isUp() ? fence.epoch() : 0) : none.lossless(),
+        none.handover(),
+        none.voting(),
+        "");
   }
 }

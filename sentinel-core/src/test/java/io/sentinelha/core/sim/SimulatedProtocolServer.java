@@ -1,6 +1,8 @@
 package io.sentinelha.core.sim;
 
 import io.sentinelha.core.engine.LinkRequest;
+import io.sentinelha.core.engine.NodeFacts.DataLostBy;
+import io.sentinelha.core.engine.NodeFacts.Lossless;
 import io.sentinelha.quorum.view.Member;
 import io.sentinelha.quorum.view.Position;
 import io.sentinelha.quorum.view.Rank;
@@ -163,20 +165,15 @@ final class SimulatedProtocolServer {
     state = state.promise(term).flatMap(next -> next.lead(view, true, position())).orElseThrow();
   }
 
-  /** The INFO fields that WHATIF parses from the supervisor's view. */
-  String infoText() {
+  /** Its part of INFO. */
+  Lossless section(long fencedIn) {
     Report report = report();
-    return "atomicvar_api:java\nreplication_member:"
-        + report.id()
-        + "\nreplication_rank:"
-        + report.rank()
-        + "\nreplication_promised:"
-        + report.promised()
-        + "\nreplication_view:"
-        + report.view().map(View::toString).orElse("")
-        + "\nreplication_witness:"
-        + (report.witness() ? 1 : 0)
-        + "\nreplication_leading:"
-        + (report.leading() ? 1 : 0);
+    return new Lossless(
+        Optional.of(report),
+        fencedIn,
+        Optional.empty(),
+        false,
+        isManaged() && !report.leading(),
+        DataLostBy.NEITHER);
   }
 }

@@ -118,13 +118,13 @@ final class SimulatedReplicationTest {
     world.data(2).kill();
     world.data(2).restart();
     world.run(2_000);
-    assertThat(world.data(2).info().linkDownSeconds()).isEqualTo(-1);
+    assertThat(world.data(2).info().upstream().link().downSeconds()).isEqualTo(-1);
 
     world.network.heal();
     world.run(3_000);
-    assertThat(world.data(2).info().linkDownSeconds()).isZero();
+    assertThat(world.data(2).info().upstream().link().downSeconds()).isZero();
     world.data(1).kill();
     world.run(3_500);
-    assertThat(world.data(2).info().linkDownSeconds()).isEqualTo(3);
+    assertThat(world.data(2).info().upstream().link().downSeconds()).isEqualTo(3);
   }
 }

@@ -25,9 +25,6 @@ public final class SimulationRun {
 
   public final long seed;
 
-  /** Whether bundled servers fill the text of INFO; only what-if reads it. */
-  public boolean writesInfoText;
-
   public final VirtualScheduler scheduler = new VirtualScheduler();
   public final RunJournal journal = new RunJournal(scheduler);
   public final SimulatedNetwork network;

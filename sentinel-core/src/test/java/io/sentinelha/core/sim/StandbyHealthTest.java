@@ -102,7 +102,7 @@ final class StandbyHealthTest {
 
   private NodeAnswer.Kind ready(NodeView node) {
     return new NodeLifecycle(group(standby), new NodeAddress(node.address()))
-        .ready(node.runId())
+        .ready(node.info().runId())
         .kind();
   }
 
@@ -241,7 +241,7 @@ final class StandbyHealthTest {
     linkReports("y", Map.of("link-state", "idle", "source-run-id", "b"));
     assertThat(faults(standby)).containsExactly("standby-wrong-source");
 
-    String own = group(standby).master().node().runId();
+    String own = group(standby).master().node().info().runId();
     linkReports(
         "y",
         Map.of(

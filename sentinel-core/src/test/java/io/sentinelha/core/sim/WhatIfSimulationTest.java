@@ -126,7 +126,8 @@ final class WhatIfSimulationTest {
         .forEach(s -> forecasts.put(s, forecast(world, s)));
 
     // A replica that may replace a dead master is not always eligible to replace a hung one.
-    boolean returned = world.servers().stream().anyMatch(s -> s.info().linkDownSeconds() < 0);
+    boolean returned =
+        world.servers().stream().anyMatch(s -> s.info().upstream().link().downSeconds() < 0);
     if (seed % 2 == 0 || returned) {
       world.data(1).kill();
     } else {
@@ -341,7 +342,7 @@ final class WhatIfSimulationTest {
           .endsWith(
               replica.isDown()
                   ? "for " + (now - replica.downSince()) + " ms"
-                  : "INFO " + (now - replica.infoAt()) + " ms old");
+                  : "INFO " + (now - replica.info().receivedAt()) + " ms old");
     }
   }
 
@@ -383,7 +384,6 @@ final class WhatIfSimulationTest {
   void aLosslessGroupFailsOverOnlyWithAQuorumOfServers(int replicasDown, boolean failsOver) {
     LosslessGroup group = LosslessGroup.of(3);
     SimulationRun world = group.world;
-    world.writesInfoText = true;
     group.start().world.servers().subList(1, 1 + replicasDown).forEach(SimulatedDataServer::kill);
     world.run(3_000);
 
@@ -398,7 +398,6 @@ final class WhatIfSimulationTest {
   void aStrayMasterCountsTowardTheQuorumOfALosslessGroup() {
     LosslessGroup group = LosslessGroup.of(3);
     SimulationRun world = group.world;
-    world.writesInfoText = true;
     group.start().server(2).replicaOf(Optional.empty());
     world.data(1).kill();
     world.run(500);

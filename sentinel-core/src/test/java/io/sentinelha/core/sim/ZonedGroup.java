@@ -34,7 +34,6 @@ final class ZonedGroup {
             : PrimarySettings.defaults(2)
                 .withDownAfterMillis(1_000)
                 .withFailoverTimeoutMillis(10_000);
-    world.writesInfoText = true;
     world.addGroup(MASTER, servers.length() - 1);
     for (int i = 0; i < servers.length(); i++) {
       server(i + 1).zone = zone(servers, i);

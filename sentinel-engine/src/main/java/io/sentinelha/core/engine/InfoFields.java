@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * Finds the {@code name:value} lines of an INFO reply. Most of its hundreds of fields are never
  * read, so it keeps only their positions. Copying them into a map took a third of a scrape.
  */
-public final class InfoFields {
+final class InfoFields {
 
   private static final int BUCKETS = 256;
 
@@ -26,7 +26,7 @@ public final class InfoFields {
   private final String initials;
 
   /** Skips malformed lines. */
-  public InfoFields(String text) {
+  InfoFields(String text) {
     this.text = text;
     // Without the optimizing compiler, an array is faster to scan than a string.
     char[] chars = text.toCharArray();
@@ -68,16 +68,12 @@ public final class InfoFields {
     return Math.floorMod(31 * (end - start) + in.charAt(end - 1), BUCKETS);
   }
 
-  String reply() {
-    return text;
-  }
-
   boolean hasHeading(String line) {
     return headings.contains(line);
   }
 
   /** The value of the last field of this name, which must not be empty. */
-  public Optional<String> find(String name) {
+  Optional<String> find(String name) {
     for (Field f = lastInBucket[bucket(name, 0, name.length())]; f != null; f = f.previous) {
       if (f.colon - f.start == name.length() && text.startsWith(name, f.start)) {
         return Optional.of(value(f));
@@ -87,7 +83,7 @@ public final class InfoFields {
   }
 
   /** Passes on the name and value of each field whose name has this prefix, in order. */
-  public void forEach(String prefix, BiConsumer<String, String> action) {
+  void forEach(String prefix, BiConsumer<String, String> action) {
     char first = prefix.charAt(0);
     for (int i = initials.indexOf(first); i >= 0; i = initials.indexOf(first, i + 1)) {
       Field field = inOrder.get(i);

@@ -28,7 +28,7 @@ public record NodeData(
       return isSameProcess ? this : new NodeData(history, keys, stats, false);
     }
     Optional<History> reported = reply.history();
-    if (!reply.role().equals(Optional.of(Role.REPLICA))) {
+    if (!reply.isReplica()) {
       boolean isEmptied = wasEmptied && isSameProcess;
       return new NodeData(
           isEmptied ? reported.map(h -> new History(h.id(), "", h.offset(), 1)) : reported,
@@ -38,12 +38,12 @@ public record NodeData(
     }
     // After flushing for a full sync, Redis resets slave_repl_offset, but still reports the
     // replication ID and master_repl_offset of the data that it dropped.
-    long offset = reply.replicaOffset().orElse(Long.MAX_VALUE);
+    long offset = reply.upstream().offset().orElse(Long.MAX_VALUE);
     boolean hasFlushed = reported.filter(h -> offset < h.offset()).isPresent();
-    boolean neverSynced = reply.linkDownSeconds() < 0;
+    boolean neverSynced = reply.upstream().link().downSeconds() < 0;
     boolean isEmptied =
         reply.keys().equals(OptionalLong.of(0))
-            && !reply.linkUp().orElse(false)
+            && !reply.upstream().link().isUp()
             && (hasFlushed || neverSynced);
     // An append-only file has no replication ID, so the server makes one up. A replica that is
     // pointed elsewhere looks the same, but keeps the ID that it had.
@@ -58,7 +58,7 @@ public record NodeData(
    * If its offset or its file shows writes, then clients have deleted its keys.
    */
   public NodeData trustingWrites(NodeInfo reply) {
-    long offset = reply.replicaOffset().orElse(0);
+    long offset = reply.upstream().offset().orElse(0);
     Optional<History> written = reply.history().filter(h -> offset > 1 && offset >= h.offset());
     if (written.isPresent() && reply.report().isEmpty() && !reply.isLoading()) {
       return new NodeData(written, keys, stats, false);

@@ -7,7 +7,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -246,42 +245,20 @@ public record SupervisorView(
    * One data node.
    *
    * @param downSince -1 when it is not subjectively down
-   * @param infoAt when its last INFO arrived
-   * @param reconfiguration empty unless it is being reconfigured for a new master
-   * @param goodReplicas {@code min_slaves_good_slaves}; -1 if not reported
-   * @param isIncomplete whether it had to skip a command from its master
-   * @param isLoading whether it is loading its data from disk
-   * @param isInCluster whether it is in cluster mode, and so rejects REPLICAOF
-   * @param keys empty if not reported
+   * @param follows the master that its INFO names, as clients know that node
    * @param hasFollowed whether it was ever seen connected to the group's master
    */
   public record NodeView(
       Endpoint address,
       boolean isPrimary,
-      String runId,
       LinkView link,
       long downSince,
-      boolean beingPromoted,
-      boolean scriptKillSent,
-      boolean restarted,
-      Optional<String> reconfiguration,
-      long infoAt,
-      String infoText,
+      LastInfo info,
       Role reportedRole,
       long reportedRoleSince,
-      long linkDownMillis,
-      boolean replicationUp,
       Optional<Endpoint> follows,
-      int priority,
-      long offset,
-      boolean announced,
-      int goodReplicas,
-      Optional<History> history,
-      boolean isIncomplete,
-      boolean isLoading,
-      boolean isInCluster,
-      OptionalLong keys,
-      boolean hasFollowed) {
+      boolean hasFollowed,
+      NodeFlags flags) {
 
     public boolean isDown() {
       return downSince >= 0;
@@ -293,6 +270,20 @@ public record SupervisorView(
           && link.lastReply() > downSince
           && now - link.lastReply() < LinkView.LATELY_MILLIS;
     }
+  }
+
+  /**
+   * What the supervisor is doing with a node, as SENTINEL REPLICAS flags it.
+   *
+   * @param reconfiguration empty unless it is being reconfigured for a new master
+   */
+  public record NodeFlags(
+      boolean beingPromoted,
+      boolean scriptKillSent,
+      boolean restarted,
+      Optional<String> reconfiguration) {
+
+    public static final NodeFlags NONE = new NodeFlags(false, false, false, Optional.empty());
   }
 
   /**

@@ -14,9 +14,10 @@ final class NodeInfoTest {
     NodeInfo info =
         NodeInfo.parse("rdb_changes_since_last_save:7\r\nmaster_failover_state:waiting-for-sync");
 
-    assertThat(info.changes()).isEqualTo(7);
-    assertThat(info.isFailingOver()).isTrue();
-    assertThat(NodeInfo.parse("master_failover_state:no-failover").isFailingOver()).isFalse();
+    assertThat(info.keyspace().changes()).isEqualTo(7);
+    assertThat(info.replication().isFailingOver()).isTrue();
+    assertThat(NodeInfo.parse("master_failover_state:no-failover").replication().isFailingOver())
+        .isFalse();
   }
 
   private static NodeInfo parse(String... lines) {
@@ -41,11 +42,11 @@ final class NodeInfoTest {
             "master_repl_offset:14",
             "second_repl_offset:-1");
 
-    assertThat(info.runId()).contains("abc");
-    assertThat(info.role()).contains(Role.PRIMARY);
-    assertThat(info.replicas())
+    assertThat(info.runId()).isEqualTo("abc");
+    assertThat(info.replication().role()).contains(Role.PRIMARY);
+    assertThat(info.replication().attached().all())
         .containsExactly(new Endpoint("10.0.0.2", 6379), new Endpoint("10.0.0.3", 6380));
-    assertThat(info.goodReplicas()).isEqualTo(OptionalInt.of(2));
+    assertThat(info.replication().attached().good()).isEqualTo(2);
     assertThat(info.history()).contains(new History("r1", "r0", 14, -1));
   }
 
@@ -56,14 +57,15 @@ final class NodeInfoTest {
             "slave0:ip=10.0.0.2,port=1,state=online",
             "slave1:ip=10.0.0.3,port=1,state=wait_bgsave");
 
-    assertThat(info.synchronizing()).containsExactly(new Endpoint("10.0.0.3", 1));
+    assertThat(info.replication().attached().synchronizing())
+        .containsExactly(new Endpoint("10.0.0.3", 1));
   }
 
   @Test
   void parsesTheMasterOfAFencedReplica() {
     NodeInfo info = parse("role:slave", "master_host:127.0.0.1", "master_port:0");
 
-    assertThat(info.primary()).contains(new Endpoint("127.0.0.1", 0));
+    assertThat(info.upstream().link().master()).contains(new Endpoint("127.0.0.1", 0));
   }
 
   @Test
@@ -79,13 +81,13 @@ final class NodeInfoTest {
             "slave_repl_offset:77",
             "replica_announced:0");
 
-    assertThat(info.role()).contains(Role.REPLICA);
-    assertThat(info.primary()).contains(new Endpoint("10.0.0.1", 6379));
-    assertThat(info.linkUp()).contains(false);
-    assertThat(info.linkDownSeconds()).isEqualTo(-1);
-    assertThat(info.priority()).isEqualTo(OptionalInt.of(0));
-    assertThat(info.replicaOffset()).isEqualTo(OptionalLong.of(77));
-    assertThat(info.announced()).contains(false);
+    assertThat(info.replication().role()).contains(Role.REPLICA);
+    assertThat(info.upstream().link().master()).contains(new Endpoint("10.0.0.1", 6379));
+    assertThat(info.upstream().link().up()).contains(false);
+    assertThat(info.upstream().link().downSeconds()).isEqualTo(-1);
+    assertThat(info.upstream().priority()).isEqualTo(OptionalInt.of(0));
+    assertThat(info.upstream().offset()).isEqualTo(OptionalLong.of(77));
+    assertThat(info.upstream().announced()).contains(false);
   }
 
   @Test
@@ -106,20 +108,20 @@ final class NodeInfoTest {
             "slave_repl_offset:1e3",
             "master_repl_offset:x");
 
-    assertThat(info.role()).isEmpty();
-    assertThat(info.replicas()).isEmpty();
-    assertThat(info.priority()).isEqualTo(OptionalInt.empty());
-    assertThat(info.primary()).isEqualTo(Optional.empty());
-    assertThat(info.replicaOffset()).isEqualTo(OptionalLong.empty());
+    assertThat(info.replication().role()).isEmpty();
+    assertThat(info.replication().attached().all()).isEmpty();
+    assertThat(info.upstream().priority()).isEqualTo(OptionalInt.empty());
+    assertThat(info.upstream().link().master()).isEqualTo(Optional.empty());
+    assertThat(info.upstream().offset()).isEqualTo(OptionalLong.empty());
     assertThat(info.history()).isEmpty();
   }
 
   @Test
   void anEmptyReplyHasNoFields() {
-    NodeInfo info = NodeInfo.parse("");
+    NodeInfo info = NodeInfo.NONE;
 
     assertThat(info.runId()).isEmpty();
-    assertThat(info.role()).isEmpty();
-    assertThat(info.linkDownSeconds()).isZero();
+    assertThat(info.replication().role()).isEmpty();
+    assertThat(info.upstream().link().downSeconds()).isZero();
   }
 }

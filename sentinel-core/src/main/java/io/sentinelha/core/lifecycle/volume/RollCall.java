@@ -382,7 +382,7 @@ public final class RollCall {
     return known
         .nodes()
         .anyMatch(node ->
-            node.infoAt() >= 0
+            node.info().receivedAt() >= 0
                 && Responsiveness.answers(
                     node.link(),
                     /* down= */ false,

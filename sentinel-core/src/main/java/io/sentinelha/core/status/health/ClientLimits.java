@@ -1,7 +1,7 @@
 package io.sentinelha.core.status.health;
 
+import io.sentinelha.core.engine.NodeFacts;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
-import io.sentinelha.core.info.NodeFacts;
 import io.sentinelha.core.status.Finding;
 import io.sentinelha.core.status.FindingCode;
 import io.sentinelha.core.status.ProxyHealth;
@@ -35,7 +35,7 @@ public final class ClientLimits {
   static List<Finding> ofNodes(MasterFacts facts) {
     List<Finding> found = new ArrayList<>();
     for (NodeView node : facts.master().nodes().filter(n -> !n.isDown()).toList()) {
-      NodeFacts info = NodeFacts.of(node);
+      NodeFacts info = node.info();
       long limit = info.clients().limit();
       long connected = info.clients().connected() + info.replication().connections().orElse(0);
       if (connected < limit || !node.isPrimary()) {

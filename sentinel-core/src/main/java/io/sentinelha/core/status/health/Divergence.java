@@ -28,7 +28,8 @@ final class Divergence {
   }
 
   private static Finding describe(MasterFacts facts, LinkStatus link, boolean isDoubt) {
-    long own = facts.master().nodes().mapToLong(node -> node.keys().orElse(0)).max().orElse(0);
+    long own =
+        facts.master().nodes().mapToLong(node -> node.info().keys().orElse(0)).max().orElse(0);
     long theirs = link.source().keys();
     boolean wouldLoseMost = KeyLoss.isLarge(own, theirs);
     String sides =

@@ -8,7 +8,6 @@ import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PeerView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
-import io.sentinelha.core.info.NodeFacts;
 import io.sentinelha.core.status.Finding;
 import io.sentinelha.core.status.Finding.Impact;
 import io.sentinelha.core.status.FindingCode;
@@ -55,7 +54,7 @@ record FailoverObstacles(
 
   /** Replicas and supervisors are found through the master, so their absence is a consequence. */
   private Optional<Finding> neverReached() {
-    if (master.node().infoAt() >= 0 || !master.replicas().isEmpty()) {
+    if (master.node().info().receivedAt() >= 0 || !master.replicas().isEmpty()) {
       return Optional.empty();
     }
     String refusal = facts.refusal(master.node().address());
@@ -209,7 +208,7 @@ record FailoverObstacles(
                   .withLastResort(commands.sentinel("failover"))));
     }
     Optional<NodeView> excludedByPriority =
-        master.replicas().stream().filter(r -> !r.isDown() && r.priority() == 0).findFirst();
+        master.replicas().stream().filter(r -> !r.isDown() && r.info().priority() == 0).findFirst();
     if (excludedByPriority.isPresent()) {
       return Optional.of(
           FindingCode.NO_REPLICA.critical(
@@ -252,7 +251,7 @@ record FailoverObstacles(
   }
 
   private Finding noneKnown() {
-    List<Endpoint> attached = NodeFacts.of(master.node()).replication().addresses();
+    List<Endpoint> attached = master.node().info().replication().attached().all();
     if (attached.isEmpty() && (master.node().isDown() || Confirmations.awaitsTerm(master.node()))) {
       // A new replica would copy a master that may have lost the group's data.
       return FindingCode.NO_REPLICA.critical(

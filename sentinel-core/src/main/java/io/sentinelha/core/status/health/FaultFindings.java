@@ -122,7 +122,8 @@ final class FaultFindings {
             .or(this::noAgreement)
             .or(this::failedAttempt)
             .or(this::overdue);
-    boolean isEmpty = master.node().keys().orElse(1) == 0 && !master.node().isLoading();
+    boolean isEmpty =
+        master.node().info().keys().orElse(1) == 0 && !master.node().info().isLoading();
     String running =
         WaitingGroup.awaitsRole(master)
             ? (isEmpty ? " is empty and" : "")

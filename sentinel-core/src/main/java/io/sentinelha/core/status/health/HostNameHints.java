@@ -2,10 +2,9 @@ package io.sentinelha.core.status.health;
 
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.HostName;
+import io.sentinelha.core.engine.NodeFacts.Upstream;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.TextValidator;
-import io.sentinelha.core.info.NodeFacts;
-import io.sentinelha.core.info.NodeFacts.Upstream;
 import io.sentinelha.core.status.Finding;
 import io.sentinelha.core.status.Observations;
 import io.sentinelha.core.status.Remedy;
@@ -27,8 +26,8 @@ final class HostNameHints {
           ? finding
           : ofUnreachable(facts, replica.address(), finding);
     }
-    Upstream upstream = NodeFacts.of(replica).upstream();
-    boolean isConnecting = !replica.replicationUp() && !upstream.isSyncing();
+    Upstream upstream = replica.info().upstream();
+    boolean isConnecting = !replica.info().status().isUp() && !upstream.sync().isRunning();
     return upstream
         .host()
         .filter(host -> isConnecting && HostName.isName(host))

@@ -2,7 +2,6 @@ package io.sentinelha.core.status.health;
 
 import io.sentinelha.core.engine.StandbyView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
-import io.sentinelha.core.info.NodeFacts;
 import io.sentinelha.core.status.Finding;
 import io.sentinelha.core.status.FindingCode;
 import io.sentinelha.core.status.Remedy;
@@ -45,7 +44,8 @@ record LinkFindings(MasterFacts facts, PrimaryView master) {
             .flatMap(report -> LinkStatus.of(report).stream())
             .findFirst();
     String text;
-    if (sources.stream().anyMatch(s -> s.isReplica() && s.runId().equals(master.node().runId()))) {
+    if (sources.stream()
+        .anyMatch(s -> s.isReplica() && s.runId().equals(master.node().info().runId()))) {
       text = "a proxy's source is this standby itself, so it receives and forwards nothing";
     } else if (refusing.isPresent()) {
       text =
@@ -81,7 +81,7 @@ record LinkFindings(MasterFacts facts, PrimaryView master) {
 
   /** A bundled server reports this itself, for as long as it lasts. */
   private Optional<Finding> incomplete() {
-    if (master.node().isDown() || !master.node().isIncomplete()) {
+    if (master.node().isDown() || !master.node().info().isIncomplete()) {
       return Optional.empty();
     }
     return Optional.of(
@@ -95,7 +95,7 @@ record LinkFindings(MasterFacts facts, PrimaryView master) {
   private Optional<Finding> writable() {
     return master
         .nodes()
-        .filter(node -> !node.isDown() && NodeFacts.of(node).upstream().isWritable())
+        .filter(node -> !node.isDown() && node.info().upstream().isWritable())
         .findFirst()
         .map(node ->
             FindingCode.STANDBY_WRITABLE.note(

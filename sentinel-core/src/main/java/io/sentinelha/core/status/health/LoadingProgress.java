@@ -1,9 +1,9 @@
 package io.sentinelha.core.status.health;
 
+import io.sentinelha.core.engine.NodeFacts;
+import io.sentinelha.core.engine.NodeFacts.Loading;
+import io.sentinelha.core.engine.NodeFacts.Upstream;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
-import io.sentinelha.core.info.NodeFacts;
-import io.sentinelha.core.info.NodeFacts.Loading;
-import io.sentinelha.core.info.NodeFacts.Upstream;
 import java.util.Optional;
 
 /** Describes how far a node has got with loading its data or with a full sync, from its INFO. */
@@ -13,11 +13,11 @@ final class LoadingProgress {
 
   /** What the node is doing, as the predicate of a sentence; empty if neither. */
   static Optional<String> of(NodeView node) {
-    NodeFacts facts = NodeFacts.of(node);
-    if (node.isLoading()) {
+    NodeFacts facts = node.info();
+    if (node.info().isLoading()) {
       return Optional.of("is loading its data from disk" + loaded(facts.loading()));
     }
-    return facts.upstream().isSyncing()
+    return facts.upstream().sync().isRunning()
         ? Optional.of("is in a full sync" + received(facts.upstream()))
         : Optional.empty();
   }
@@ -31,8 +31,8 @@ final class LoadingProgress {
 
   /** A master that streams its snapshot announces no size. */
   private static String received(Upstream upstream) {
-    long megabytes = upstream.syncReadBytes() >> 20;
-    long total = upstream.syncTotalBytes() >> 20;
+    long megabytes = upstream.sync().readBytes() >> 20;
+    long total = upstream.sync().totalBytes() >> 20;
     return " (%s%s MB received)".formatted(megabytes, total > 0 ? " of " + total : "");
   }
 }

@@ -5,7 +5,6 @@ import io.sentinelha.core.engine.HostName;
 import io.sentinelha.core.engine.IpLiteral;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
-import io.sentinelha.core.info.NodeFacts;
 import io.sentinelha.core.status.Finding;
 import io.sentinelha.core.status.FindingCode;
 import java.util.List;
@@ -21,7 +20,7 @@ final class LoopbackFindings {
     PrimaryView group = facts.master();
     Optional<Endpoint> master = resolved(facts, group.node().address());
     List<Endpoint> hidden =
-        NodeFacts.of(group.node()).replication().addresses().stream()
+        group.node().info().replication().attached().all().stream()
             .filter(listed -> master.filter(at -> listed.isSidecarOf(at)).isPresent())
             .toList();
     if (hidden.isEmpty()) {

@@ -1,9 +1,8 @@
 package io.sentinelha.core.status.health;
 
+import io.sentinelha.core.engine.NodeFacts.DataLostBy;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
-import io.sentinelha.core.info.NodeFacts;
-import io.sentinelha.core.info.NodeFacts.DataLostBy;
 import io.sentinelha.core.status.Finding;
 import io.sentinelha.core.status.FindingCode;
 import io.sentinelha.core.status.Remedy;
@@ -27,7 +26,7 @@ final class LosslessFindings {
   private LosslessFindings() {}
 
   static Optional<Report> report(NodeView node) {
-    return NodeFacts.of(node).lossless().report();
+    return node.info().report();
   }
 
   /** For a master that answers. */
@@ -46,7 +45,7 @@ final class LosslessFindings {
                           + " them. To proceed without those servers, which may lose writes")
                   .withLastResort(commands.sentinel("failover"))));
     }
-    if (!primary.isFailingOver() && NodeFacts.of(primary.node()).lossless().awaitsFirstTerm()) {
+    if (!primary.isFailingOver() && primary.node().info().lossless().awaitsFirstTerm()) {
       return Optional.of(
           FindingCode.NO_TERM.critical(
               "the master has sync-requires-term, and confirms no write until supervisors elect it",
@@ -171,7 +170,7 @@ final class LosslessFindings {
     }
     boolean isLeftToProxies =
         master.stock().isPresent() && !master.settings().enforcedGuard().syncReads();
-    if (!NodeFacts.of(master.node()).isKnown() || isLeftToProxies) {
+    if (!master.node().info().isKnown() || isLeftToProxies) {
       return List.of();
     }
     if (report(master.node()).flatMap(Report::view).isEmpty()) {
@@ -199,7 +198,7 @@ final class LosslessFindings {
   }
 
   private static Optional<Finding> persistence(NodeView node) {
-    DataLostBy lostBy = NodeFacts.of(node).lossless().dataLostBy();
+    DataLostBy lostBy = node.info().lossless().dataLostBy();
     if (lostBy == DataLostBy.RESTART) {
       return Optional.of(
           FindingCode.PERSISTENCE_WEAK.advice(

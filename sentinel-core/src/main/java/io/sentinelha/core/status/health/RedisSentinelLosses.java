@@ -2,7 +2,6 @@ package io.sentinelha.core.status.health;
 
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.core.forecast.RedisSentinelSelection;
-import io.sentinelha.core.info.NodeFacts;
 import io.sentinelha.core.status.Finding;
 import io.sentinelha.core.status.FindingCode;
 import io.sentinelha.core.whatif.Confirmations;
@@ -61,7 +60,6 @@ public final class RedisSentinelLosses {
             + "replica instead";
     return Optional.of(FindingCode.RESTART_LOSES_DATA.advice(text, remedy))
         .filter(any ->
-            !master.replicas().isEmpty()
-                && NodeFacts.of(master.node()).persistence().aof().isOff());
+            !master.replicas().isEmpty() && master.node().info().persistence().aof().isOff());
   }
 }

@@ -7,7 +7,6 @@ import io.sentinelha.core.engine.LeftAlone;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
-import io.sentinelha.core.info.NodeFacts;
 import io.sentinelha.core.status.Finding;
 import io.sentinelha.core.status.FindingCode;
 import io.sentinelha.core.status.Remedy;
@@ -26,7 +25,8 @@ final class ReplicaFindings {
 
   static Optional<Finding> of(MasterFacts facts, NodeView replica) {
     PrimaryView master = facts.master();
-    boolean isStable = !master.node().isDown() && !master.isFailingOver() && replica.infoAt() >= 0;
+    boolean isStable =
+        !master.node().isDown() && !master.isFailingOver() && replica.info().receivedAt() >= 0;
     Optional<Finding> otherGroup = LosslessFindings.otherGroup(master, replica);
     Optional<Finding> found = Optional.empty();
     if (isStable
@@ -56,9 +56,12 @@ final class ReplicaFindings {
               .filter(facts.confirmations()::lacksAllData)
               .map(ReplicaFindings::empty);
     } else if (isStable && !RoleChecks.follows(master, replica) && !hasGivenUp(master, replica)) {
-      long since = replica.linkDownMillis() > 0 ? replica.infoAt() - replica.linkDownMillis() : -1;
+      long since =
+          replica.info().linkDownMillis() > 0
+              ? replica.info().receivedAt() - replica.info().linkDownMillis()
+              : -1;
       found = Optional.of(unlinked(facts, replica).from(since));
-    } else if (replica.isIncomplete()) {
+    } else if (replica.info().isIncomplete()) {
       found =
           Optional.of(
               FindingCode.REPLICA_INCOMPLETE.warning(
@@ -80,7 +83,7 @@ final class ReplicaFindings {
 
   /** A bundled replica ends its link at a command that it lacks, so the link is not the cause. */
   private static boolean hasGivenUp(PrimaryView master, NodeView replica) {
-    return replica.isIncomplete()
+    return replica.info().isIncomplete()
         && replica.follows().equals(Optional.of(master.address()))
         && LoadingProgress.of(replica).isEmpty();
   }
@@ -119,8 +122,8 @@ final class ReplicaFindings {
     return replica.isDown()
         && !replica.link().connected()
         && !master.node().isDown()
-        && master.node().infoAt() > replica.downSince() + 2_000
-        && NodeFacts.of(master.node()).replication().listed().stream()
+        && master.node().info().receivedAt() > replica.downSince() + 2_000
+        && master.node().info().replication().listed().stream()
             .filter(line -> line.host().equals(at.host()) && line.port() == at.port())
             .anyMatch(line -> line.hasAcknowledgedIn(1));
   }
@@ -129,7 +132,8 @@ final class ReplicaFindings {
     Endpoint at = replica.address();
     Optional<String> refusal = Rejections.of(facts, replica);
     if (refusal.isPresent()) {
-      boolean wasMaster = replica.infoAt() >= 0 && replica.reportedRole() == Role.PRIMARY;
+      boolean wasMaster =
+          replica.info().receivedAt() >= 0 && replica.reportedRole() == Role.PRIMARY;
       return FindingCode.REPLICA_DOWN.of(
           wasMaster ? Finding.Severity.CRITICAL : Finding.Severity.WARNING,
           "%s is running but rejects the supervisors (%s); if it is a former master, it still accepts writes"
@@ -222,8 +226,8 @@ final class ReplicaFindings {
   }
 
   private static String keys(NodeView node) {
-    return node.keys().isPresent()
-        ? Long.toString(node.keys().getAsLong())
+    return node.info().keys().isPresent()
+        ? Long.toString(node.info().keys().getAsLong())
         : "an unknown number of";
   }
 
@@ -266,7 +270,7 @@ final class ReplicaFindings {
     }
     Endpoint to = master.address();
     Optional<String> loopback = loopbackAdvice(replica.address(), to);
-    if (loopback.isPresent() && !replica.isLoading()) {
+    if (loopback.isPresent() && !replica.info().isLoading()) {
       return FindingCode.REPLICA_UNLINKED.warning(text, loopback.get());
     }
     if (replica.follows().filter(other -> !other.equals(to)).isPresent()) {

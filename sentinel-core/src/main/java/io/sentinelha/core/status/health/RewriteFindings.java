@@ -1,9 +1,8 @@
 package io.sentinelha.core.status.health;
 
+import io.sentinelha.core.engine.NodeFacts.AppendOnlyFile;
+import io.sentinelha.core.engine.NodeFacts.Outcome;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
-import io.sentinelha.core.info.NodeFacts;
-import io.sentinelha.core.info.NodeFacts.AppendOnlyFile;
-import io.sentinelha.core.info.NodeFacts.Outcome;
 import io.sentinelha.core.status.Finding;
 import io.sentinelha.core.status.FindingCode;
 import io.sentinelha.core.status.Remedy;
@@ -41,6 +40,6 @@ final class RewriteFindings {
   }
 
   private static AppendOnlyFile aof(NodeView node) {
-    return NodeFacts.of(node).persistence().aof();
+    return node.info().persistence().aof();
   }
 }

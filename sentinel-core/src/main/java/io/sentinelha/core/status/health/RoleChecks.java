@@ -1,11 +1,10 @@
 package io.sentinelha.core.status.health;
 
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.ListedReplica;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
-import io.sentinelha.core.info.ListedReplica;
-import io.sentinelha.core.info.NodeFacts;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -44,7 +43,7 @@ public final class RoleChecks {
       return Optional.of("it is not a replica of this master");
     }
     NodeView replica = found.get();
-    if (replica.isDown() || replica.isLoading() || !follows(master, replica)) {
+    if (replica.isDown() || replica.info().isLoading() || !follows(master, replica)) {
       return Optional.of(replica.isDown() ? "it is down" : "it does not replicate from the master");
     }
     if (maxLagBytes.isEmpty()) {
@@ -69,7 +68,7 @@ public final class RoleChecks {
 
   public static boolean follows(PrimaryView master, NodeView replica) {
     return replica.reportedRole() == Role.REPLICA
-        && replica.replicationUp()
+        && replica.info().status().isUp()
         && replica.follows().equals(Optional.of(master.address()));
   }
 
@@ -80,21 +79,24 @@ public final class RoleChecks {
   public static Map<Endpoint, Long> lags(PrimaryView primary) {
     NodeView master = primary.node();
     Map<Endpoint, Long> lags = new LinkedHashMap<>();
-    if (master.history().isEmpty() || master.isDown()) {
+    if (master.info().history().isEmpty() || master.isDown()) {
       return lags;
     }
     Map<String, Long> acknowledged = new HashMap<>();
-    for (ListedReplica line : NodeFacts.of(master).replication().listed()) {
+    for (ListedReplica line : master.info().replication().listed()) {
       if (line.isOnline() && line.offset() >= 0) {
         acknowledged.put(line.host() + ":" + line.port(), line.offset());
       }
     }
     for (NodeView replica : primary.replicas()) {
-      boolean isTogether = Math.abs(replica.infoAt() - master.infoAt()) <= SIMULTANEOUS_MILLIS;
+      boolean isTogether =
+          Math.abs(replica.info().receivedAt() - master.info().receivedAt()) <= SIMULTANEOUS_MILLIS;
       long offset =
-          isTogether ? replica.offset() : acknowledged.getOrDefault(bare(replica.address()), -1L);
+          isTogether
+              ? replica.info().offset()
+              : acknowledged.getOrDefault(bare(replica.address()), -1L);
       if (offset >= 0 && !replica.isDown() && follows(primary, replica)) {
-        lags.put(replica.address(), Math.max(0, master.history().get().offset() - offset));
+        lags.put(replica.address(), Math.max(0, master.info().history().get().offset() - offset));
       }
     }
     return lags;

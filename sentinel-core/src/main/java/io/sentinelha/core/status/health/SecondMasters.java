@@ -22,9 +22,10 @@ public final class SecondMasters {
     boolean isMaster =
         node.isPrimary()
             || node.address().equals(master.address())
-            || (!node.runId().isEmpty() && node.runId().equals(master.node().runId()));
+            || (!node.info().runId().isEmpty()
+                && node.info().runId().equals(master.node().info().runId()));
     return !isMaster
-        && !node.beingPromoted()
+        && !node.flags().beingPromoted()
         && master.leftAlone().get(node.address()) != LeftAlone.UNRELATED
         && group.takesWrites(node);
   }
@@ -61,11 +62,12 @@ public final class SecondMasters {
     if (facts.master().standby().isStandby()) {
       return Optional.empty(); // A failover would attach it to the link, and not keep its writes.
     }
-    Optional<History> former = facts.master().node().history();
+    Optional<History> former = facts.master().node().info().history();
     return facts.master().replicas().stream()
         .filter(node -> includes(facts.confirmations(), node))
         .filter(node ->
-            node.history()
+            node.info()
+                .history()
                 .filter(own -> own.forkedAt() > 0)
                 .filter(own -> former.map(f -> f.id().equals(own.previousId())).orElse(true))
                 .isPresent())

@@ -57,7 +57,8 @@ final class SetupFindings {
   }
 
   private static void replicas(PrimaryView master, RemedyCommands commands, List<Finding> found) {
-    List<NodeView> eligible = master.replicas().stream().filter(r -> r.priority() != 0).toList();
+    List<NodeView> eligible =
+        master.replicas().stream().filter(r -> r.info().priority() != 0).toList();
     if (eligible.isEmpty() && !master.replicas().isEmpty()) {
       found.add(
           FindingCode.PRIORITIES_ZERO.advice(
@@ -81,14 +82,14 @@ final class SetupFindings {
               Remedy.of("give it a high number, as the offset outranks the priority with lossless")
                   .withCommand(
                       master.replicas().stream()
-                          .filter(replica -> replica.priority() == 0)
+                          .filter(replica -> replica.info().priority() == 0)
                           .map(r ->
                               commands.redis(
                                   r.address(), "CONFIG", "SET", "replica-priority", "1000"))
                           .toArray(ShellCommand[]::new))));
     }
     if (commands.observed().isRedisSentinel()
-        && eligible.stream().map(NodeView::priority).distinct().count() > 1) {
+        && eligible.stream().map(replica -> replica.info().priority()).distinct().count() > 1) {
       found.add(
           FindingCode.PRIORITIES_DIFFER.advice(
               "priorities differ: the preferred replica is promoted, however many writes it lacks",
@@ -109,7 +110,7 @@ final class SetupFindings {
     int replicas = master.replicas().size();
     long downAfter = master.settings().downAfterMillis();
     if (!guard.isOn()) {
-      if (replicas > 1 && master.node().goodReplicas() < 0) {
+      if (replicas > 1 && master.node().info().replicas().good() < 0) {
         String text = "a partitioned master keeps accepting writes, which a failover then discards";
         found.add(
             commands.observed().isRedisSentinel()

@@ -91,7 +91,7 @@ record StandbyFindings(MasterFacts facts, PrimaryView master, StandbyView standb
   private Optional<Finding> following() {
     NodeView head = master.node();
     if (head.isDown()
-        || head.infoAt() < 0
+        || head.info().receivedAt() < 0
         || head.reportedRole() != Role.PRIMARY
         || master.isFailingOver()
         || !standby.record().isSettled()) {
@@ -127,7 +127,9 @@ record StandbyFindings(MasterFacts facts, PrimaryView master, StandbyView standb
 
   private Finding notStreaming(StandbyView.Feed feed, LinkStatus link) {
 
-    if (feed.isSyncing() || master.node().isLoading() || link.state() == LinkStatus.State.SYNCING) {
+    if (feed.isSyncing()
+        || master.node().info().isLoading()
+        || link.state() == LinkStatus.State.SYNCING) {
       return FindingCode.STANDBY_SYNCING.warning(
           "the standby's head is receiving or loading a snapshot",
           "wait; if it keeps starting over, check its log and the proxy's");
@@ -143,7 +145,10 @@ record StandbyFindings(MasterFacts facts, PrimaryView master, StandbyView standb
                     .formatted(master.settings().standbyLink().orElseThrow())
                 : "repair that; the standby keeps its data, and then catches up. If the source is"
                     + " lost for good, see the manual's second-site.md")
-        .from(feed.downSeconds() > 0 ? master.node().infoAt() - 1_000 * feed.downSeconds() : -1);
+        .from(
+            feed.downSeconds() > 0
+                ? master.node().info().receivedAt() - 1_000 * feed.downSeconds()
+                : -1);
   }
 
   /** A connection to a source that has lost power stays open until it times out. */

@@ -6,7 +6,6 @@ import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.StockView;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
-import io.sentinelha.core.info.NodeFacts;
 import io.sentinelha.core.status.Finding;
 import io.sentinelha.core.status.FindingCode;
 import io.sentinelha.core.status.ProxyHealth;
@@ -45,7 +44,7 @@ public record StockLosslessFindings(
     if (master.stock().isEmpty()) {
       return List.of();
     }
-    if (!NodeFacts.of(master.node()).isKnown()) {
+    if (!master.node().info().isKnown()) {
       return Stream.concat(
               Stream.of(unverified("the master", "it has not answered yet", "start it")),
               master.nodes().flatMap(node -> start(node).stream()))

@@ -26,7 +26,7 @@ final class TwoPrimaries {
     }
     Generations generations = standby.generations();
     Newer newer = generations.newer(standby.report());
-    long keys = master.node().keys().orElse(0);
+    long keys = master.node().info().keys().orElse(0);
     // A new group is an empty primary until its first 'follow'.
     boolean isBeingSetUp =
         (generations.own() == 0 && keys == 0)
@@ -47,7 +47,7 @@ final class TwoPrimaries {
         && !source.isReplica()
         && !source.isStopped()
         && source.roleEpoch() >= master.standby().record().chosen().since()
-        && master.nodes().noneMatch(own -> own.runId().equals(source.runId()));
+        && master.nodes().noneMatch(own -> own.info().runId().equals(source.runId()));
   }
 
   private static String order(Newer newer) {

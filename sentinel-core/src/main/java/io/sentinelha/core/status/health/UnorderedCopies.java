@@ -29,7 +29,7 @@ public final class UnorderedCopies {
     }
     List<NodeView> copies =
         master.replicas().stream()
-            .filter(node -> !node.isDown() && node.keys().orElse(0) > 0)
+            .filter(node -> !node.isDown() && node.info().keys().orElse(0) > 0)
             .filter(node -> master.leftAlone().get(node.address()) != LeftAlone.UNRELATED)
             .toList();
     boolean isOrdered =
@@ -47,7 +47,7 @@ public final class UnorderedCopies {
 
   /** A replica without a position counts as lagging, unless the supervisors saw it in sync. */
   private static boolean wasCurrent(NodeView node, Eligibility verdict) {
-    boolean hasReloaded = node.reportedRole() == Role.REPLICA && node.offset() <= 1;
+    boolean hasReloaded = node.reportedRole() == Role.REPLICA && node.info().offset() <= 1;
     return verdict.exclusion().isEmpty()
         && (verdict.doubt().isEmpty() || (hasReloaded && !verdict.isLagging()));
   }
@@ -57,11 +57,11 @@ public final class UnorderedCopies {
     if (node.address().equals(other.address())) {
       return true;
     }
-    if (node.history().isEmpty() || other.history().isEmpty()) {
+    if (node.info().history().isEmpty() || other.info().history().isEmpty()) {
       return false;
     }
-    History theirs = other.history().get();
-    long held = node.history().get().heldOf(theirs.id());
+    History theirs = other.info().history().get();
+    long held = node.info().history().get().heldOf(theirs.id());
     return held > 1 && held >= theirs.offset();
   }
 

@@ -4,13 +4,13 @@ import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Guard;
 import io.sentinelha.core.engine.LinkView;
 import io.sentinelha.core.engine.MemoryUse;
+import io.sentinelha.core.engine.NodeFacts;
+import io.sentinelha.core.engine.NodeFacts.Memory;
 import io.sentinelha.core.engine.PartitionMark;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.core.engine.model.NodeSnapshot;
-import io.sentinelha.core.info.NodeFacts;
-import io.sentinelha.core.info.NodeFacts.Memory;
 import io.sentinelha.core.status.Finding;
 import io.sentinelha.core.status.Finding.Impact;
 import io.sentinelha.core.status.FindingCode;
@@ -122,7 +122,7 @@ record WriteFindings(
 
   private Optional<Finding> loading() {
     return LoadingProgress.of(node)
-        .filter(any -> node.isLoading())
+        .filter(any -> node.info().isLoading())
         .map(progress ->
             FindingCode.LOADING.critical(
                 "the master refuses writes: it " + progress,
@@ -170,7 +170,7 @@ record WriteFindings(
               .from(node.reportedRoleSince()));
     }
     Finding finding =
-        node.replicationUp() && isInGroup
+        node.info().status().isUp() && isInGroup
             ? FindingCode.MASTER_IS_REPLICA.critical(
                 text,
                 Remedy.of("wait for the supervisors to adopt it, or run")
@@ -236,10 +236,10 @@ record WriteFindings(
 
   private Optional<Finding> outOfMemory() {
     Memory memory = info().memory();
-    long maxmemory = memory.limit();
+    long maxmemory = memory.use().limit();
     long fitting = memory.datasetLimit(); // Only a bundled server has this limit.
     long limit = maxmemory > 0 ? maxmemory : fitting;
-    long used = memory.counted();
+    long used = memory.use().used();
     String policy = memory.evictionPolicy();
     if (limit == 0 || used + CLIENT_BUFFER_BYTES < limit || (maxmemory > 0 && canEvict(policy))) {
       return Optional.empty();
@@ -274,7 +274,7 @@ record WriteFindings(
   /** If other nodes evict, a supervisor may have set noeviction for the master's promotion. */
   private Remedy allowEviction() {
     return master.replicas().stream()
-        .map(replica -> NodeFacts.of(replica).memory().evictionPolicy())
+        .map(replica -> replica.info().memory().evictionPolicy())
         .filter(policy -> policy.matches("(allkeys|volatile)-[a-z]+"))
         .filter(any -> info().memory().evictionPolicy().equals(MemoryUse.NO_EVICTION))
         .findFirst()
@@ -288,7 +288,7 @@ record WriteFindings(
   private boolean canEvict(String policy) {
     return policy.startsWith("volatile-")
         ? info().keyspace().hasExpiringKeys()
-        : policy.startsWith("allkeys-") && node.keys().orElse(1) > 0;
+        : policy.startsWith("allkeys-") && node.info().keys().orElse(1) > 0;
   }
 
   /** Such replicas stay connected, so the master counts them as good and lets every write wait. */
@@ -311,7 +311,7 @@ record WriteFindings(
 
   /** A master reports good replicas only while min-replicas-to-write is on, so it needs one. */
   private Optional<Finding> tooFewReplicas() {
-    int good = node.goodReplicas();
+    int good = node.info().replicas().good();
     Guard guard = master.settings().enforcedGuard();
     int needed = facts.confirmations().needed(node);
     if (good < 0 || good >= needed) {
@@ -376,6 +376,6 @@ record WriteFindings(
   }
 
   private NodeFacts info() {
-    return NodeFacts.of(node);
+    return node.info();
   }
 }

@@ -64,7 +64,7 @@ final class ZoneFindings {
     String zone = master.zoneOf(master.address());
     List<String> others =
         master.replicas().stream()
-            .filter(replica -> replica.priority() != 0)
+            .filter(replica -> replica.info().priority() != 0)
             .map(replica -> master.zoneOf(replica.address()))
             .toList();
     if (zone.isEmpty() || others.isEmpty()) {

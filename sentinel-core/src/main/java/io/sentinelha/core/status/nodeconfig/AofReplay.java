@@ -1,7 +1,7 @@
 package io.sentinelha.core.status.nodeconfig;
 
 import io.sentinelha.core.acl.AclRules;
-import io.sentinelha.core.info.NodeFacts;
+import io.sentinelha.core.engine.NodeFacts;
 import io.sentinelha.quorum.snapshot.ServerVersion;
 import java.util.Comparator;
 import java.util.HashSet;

@@ -187,9 +187,9 @@ public record DriftFindings(
 
   /** Whether a promotion would suspend the replica's eviction, to keep the present data. */
   private static boolean refusesWrites(NodeReplies master, NodeReplies replica) {
-    KeyStats own = replica.settings().facts().keyspace().stats();
+    KeyStats own = replica.settings().facts().keyStats();
     return own.memory().used() > own.memory().limit()
-        && MemoryFit.wouldEvict(own, master.settings().facts().keyspace().stats().memory());
+        && MemoryFit.wouldEvict(own, master.settings().facts().keyStats().memory());
   }
 
   private static Optional<String> settingsText(

@@ -50,6 +50,7 @@ final class MissingLogins {
   }
 
   private static boolean replicatesWithoutPassword(NodeSettings replica) {
-    return "".equals(replica.settings().get("masterauth")) && replica.facts().upstream().isLinkUp();
+    return "".equals(replica.settings().get("masterauth"))
+        && replica.facts().upstream().link().isUp();
   }
 }

@@ -3,7 +3,8 @@ package io.sentinelha.core.status.nodeconfig;
 import io.sentinelha.core.acl.AclRules;
 import io.sentinelha.core.acl.NodePermission;
 import io.sentinelha.core.engine.Endpoint;
-import io.sentinelha.core.info.NodeFacts;
+import io.sentinelha.core.engine.NodeFacts;
+import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.quorum.snapshot.ServerVersion;
 import java.security.cert.X509Certificate;
 import java.util.List;
@@ -78,7 +79,7 @@ public final class NodeConfig {
     this.version =
         replies
             .get(7)
-            .map(text -> NodeFacts.parse(String.join("", text)))
+            .<NodeFacts>map(text -> NodeInfo.parse(String.join("", text)))
             .orElse(facts)
             .server()
             .version();

@@ -1,6 +1,6 @@
 package io.sentinelha.core.status.nodeconfig;
 
-import io.sentinelha.core.info.NodeFacts;
+import io.sentinelha.core.engine.NodeFacts;
 import io.sentinelha.quorum.snapshot.ServerVersion;
 import java.util.Optional;
 import java.util.OptionalInt;

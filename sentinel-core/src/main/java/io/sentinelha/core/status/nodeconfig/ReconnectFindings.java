@@ -35,7 +35,7 @@ public record ReconnectFindings(
     List<Endpoint> masters =
         group
             .nodes()
-            .filter(node -> node.address().equals(group.address()) || node.priority() != 0)
+            .filter(node -> node.address().equals(group.address()) || node.info().priority() != 0)
             .map(NodeView::address)
             .toList();
     List<Finding> found = new ArrayList<>();

@@ -1,7 +1,7 @@
 package io.sentinelha.core.status.nodeconfig;
 
+import io.sentinelha.core.engine.NodeFacts;
 import io.sentinelha.core.engine.TextValidator;
-import io.sentinelha.core.info.NodeFacts;
 import io.sentinelha.quorum.standby.WriteStop;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -203,7 +203,7 @@ public final class SettingDrift {
   static Optional<String> immediateLoss(NodeSettings before, NodeSettings after) {
     long limit = after.number("maxmemory");
     long limitBefore = before.number("maxmemory");
-    long used = after.facts().memory().counted();
+    long used = after.facts().memory().use().used();
     if (limit > 0 && (limitBefore == 0 || limit < limitBefore) && used > limit) {
       return Optional.of(
           evictionReach(after) == 0

@@ -3,7 +3,7 @@ package io.sentinelha.core.status.nodeconfig;
 import io.sentinelha.core.acl.AclRules;
 import io.sentinelha.core.engine.AcceptedDifferences;
 import io.sentinelha.core.engine.Endpoint;
-import io.sentinelha.core.info.NodeFacts;
+import io.sentinelha.core.engine.NodeFacts;
 import io.sentinelha.quorum.snapshot.ServerVersion;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,6 +3,9 @@ package io.sentinelha.core.status.report;
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.Eligibility;
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.EngineTime;
+import io.sentinelha.core.engine.LastInfo;
+import io.sentinelha.core.engine.LastInfo.ReplicaStatus;
 import io.sentinelha.core.engine.LinkView;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.PrimarySettings;
@@ -10,6 +13,7 @@ import io.sentinelha.core.engine.ProxyState;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.StandbyView;
 import io.sentinelha.core.engine.SupervisorView;
+import io.sentinelha.core.engine.SupervisorView.NodeFlags;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PeerView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
@@ -152,38 +156,33 @@ public record RedisSentinelState(String id, Map<String, String> info, List<Group
 
   private static NodeView node(Map<String, String> fields, List<NodeInfo> infos) {
     String runId = fields.getOrDefault("runid", "");
-    NodeInfo info =
-        infos.stream()
-            .filter(reply -> !runId.isEmpty() && reply.runId().equals(Optional.of(runId)))
-            .findFirst()
-            .orElseGet(() -> NodeInfo.parse(""));
+    Optional<NodeInfo> cached =
+        infos.stream().filter(reply -> !runId.isEmpty() && reply.runId().equals(runId)).findFirst();
+    NodeInfo info = cached.orElseGet(() -> NodeInfo.parse("run_id:" + runId));
+    ReplicaStatus status =
+        new ReplicaStatus(
+            info.upstream().link().master(),
+            info.upstream().link().isUp(),
+            number(fields, "master-link-down-time"),
+            fields.containsKey("slave-priority")
+                ? (int) number(fields, "slave-priority")
+                : LastInfo.DEFAULT_PRIORITY,
+            number(fields, "slave-repl-offset"),
+            true,
+            false,
+            false);
     return new NodeView(
         address(fields),
         hasFlag(fields, "master"),
-        runId,
         link(fields),
         since(fields, "s-down-time"),
-        hasFlag(fields, "promoted"),
-        false,
-        false,
-        Optional.empty(),
-        info.runId().isEmpty() ? -1 : since(fields, "info-refresh"),
-        info.text(),
+        LastInfo.of(
+            cached.isEmpty() ? EngineTime.NEVER : since(fields, "info-refresh"), info, status),
         "master".equals(fields.get("role-reported")) ? Role.PRIMARY : Role.REPLICA,
         since(fields, "role-reported-time"),
-        number(fields, "master-link-down-time"),
-        info.linkUp().orElse(false),
-        info.primary(),
-        fields.containsKey("slave-priority") ? (int) number(fields, "slave-priority") : 100,
-        number(fields, "slave-repl-offset"),
-        true,
-        info.goodReplicas().orElse(-1),
-        info.history(),
+        status.master(),
         false,
-        info.isLoading(),
-        info.isInCluster(),
-        info.keys(),
-        false);
+        new NodeFlags(hasFlag(fields, "promoted"), false, false, Optional.empty()));
   }
 
   private static PeerView peer(Map<String, String> fields) {

@@ -5,6 +5,7 @@ import io.sentinelha.core.engine.Account;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.LeftAlone;
+import io.sentinelha.core.engine.ListedReplica;
 import io.sentinelha.core.engine.ProxyState;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.StandbyView;
@@ -14,8 +15,6 @@ import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PeerView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.core.engine.WriteSafety;
-import io.sentinelha.core.info.ListedReplica;
-import io.sentinelha.core.info.NodeFacts;
 import io.sentinelha.core.status.Finding;
 import io.sentinelha.core.status.FindingJson;
 import io.sentinelha.core.status.HealthReport;
@@ -83,7 +82,7 @@ public record StatusJson(
     boolean isReplaced = !master.address().equals(master.node().address());
     json.put("name", master.name()).put("address", master.address().toString());
     json.put("state", isReplaced ? "ok" : master.status()).put("failover", master.failover());
-    json.put("runId", isReplaced ? null : orNull(master.node().runId()));
+    json.put("runId", isReplaced ? null : orNull(master.node().info().runId()));
     json.put("epoch", master.configEpoch().value());
     json.put("voters", voters).put("usable", view.checkQuorum(master).usable());
     json.put("pausedMillis", remainingPause(master));
@@ -177,7 +176,7 @@ public record StatusJson(
       boolean isWaiting = group.awaitsSource(node) && !group.lacksAllData(node);
       String linked = isMaster || isWaiting || RoleChecks.follows(master, node) ? "ok" : "unlinked";
       // A server that has loaded an append-only file makes up an ID, and starts at 0 or 1.
-      Optional<History> position = node.history().filter(own -> own.offset() > 1);
+      Optional<History> position = node.info().history().filter(own -> own.offset() > 1);
       LeftAlone why = master.leftAlone().get(node.address());
       StopVerdict stop = StopVerdict.of(view, group, node);
       json.addObject()
@@ -186,18 +185,20 @@ public record StatusJson(
           .put("role", isMaster ? "master" : "replica")
           .put("state", node.isDown() ? "down" : linked)
           .put("running", node.isRunning(now))
-          .put("version", NodeFacts.of(node).server().version().map(Object::toString).orElse(null))
+          .put("version", node.info().server().version().map(Object::toString).orElse(null))
           .put("lagBytes", lags.get(node.address()))
-          .put("priority", node.priority())
+          .put("priority", node.info().priority())
           .put("secondMaster", SecondMasters.includes(group, node))
           .put("outside", why == LeftAlone.UNRELATED || why == LeftAlone.SPLIT_OFF)
           .put("follows", follows(node))
-          .put("keys", node.keys().isPresent() ? Long.valueOf(node.keys().getAsLong()) : null)
+          .put(
+              "keys",
+              node.info().keys().isPresent() ? Long.valueOf(node.info().keys().getAsLong()) : null)
           .put("replicationId", position.map(History::id).orElse(null))
           .put("offset", position.map(History::offset).orElse(null))
           .put("canStop", stop.answer().wireName())
           .put("canStopReason", stop.reason())
-          .put("reportAgeMillis", age(node.infoAt()));
+          .put("reportAgeMillis", age(node.info().receivedAt()));
     }
   }
 
@@ -211,7 +212,7 @@ public record StatusJson(
   /** The links of other groups that replicate from this one. */
   private static void links(ArrayNode json, PrimaryView master) {
     for (NodeView node : master.nodes().filter(own -> !own.isDown()).toList()) {
-      NodeFacts.of(node).replication().listed().stream()
+      node.info().replication().listed().stream()
           .filter(ListedReplica::isStandbyLink)
           .forEach(link ->
               json.addObject()

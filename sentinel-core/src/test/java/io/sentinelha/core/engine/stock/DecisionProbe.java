@@ -1,7 +1,7 @@
 package io.sentinelha.core.engine.stock;
 
+import io.sentinelha.core.engine.EngineTime;
 import io.sentinelha.core.engine.context.EngineContext;
-import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.machine.SupervisorEngine;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover;

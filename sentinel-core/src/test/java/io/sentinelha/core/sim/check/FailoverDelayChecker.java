@@ -1,7 +1,6 @@
 package io.sentinelha.core.sim.check;
 
 import io.sentinelha.core.engine.Notice;
-import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.core.sim.InvariantViolation;
 import io.sentinelha.core.sim.SimulatedDataServer;
@@ -11,7 +10,6 @@ import io.sentinelha.core.sim.SimulationObserver;
 import io.sentinelha.core.sim.SimulationRun;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * Checks the protective waits from both sides: a replica that has not synchronized since it started
@@ -101,14 +99,14 @@ public final class FailoverDelayChecker implements SimulationObserver {
         !group.forced()
             && !group.settings().isLossless()
             && !master.hasEverLostData()
+            && leader.lastInfoOf(master).filter(info -> info.isReplica()).isEmpty()
             && leader
-                .lastInfoOf(master)
-                .filter(info -> info.role().equals(Optional.of(Role.REPLICA)))
-                .isEmpty()
-            && leader.lastInfoOf(chosen).filter(info -> info.linkDownSeconds() < 0).isPresent()
+                .lastInfoOf(chosen)
+                .filter(info -> info.upstream().link().downSeconds() < 0)
+                .isPresent()
             && group.replicas().stream()
-                .noneMatch(
-                    r -> r.linkDownMillis() >= 0 && group.eligibilityOf(r).exclusion().isEmpty());
+                .noneMatch(r ->
+                    r.info().linkDownMillis() >= 0 && group.eligibilityOf(r).exclusion().isEmpty());
     long waited = leader.localNow() - group.node().downSince();
     if (mustWait
         && waited < group.settings().maxFailoverDelayMillis()

@@ -6,7 +6,6 @@ import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.History.Kinship;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.Notice;
-import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.core.sim.InvariantViolation;
@@ -90,7 +89,7 @@ public final class ReplicaPreferenceChecker implements SimulationObserver {
     for (NodeView other : master.replicas()) {
       if (!other.address().equals(chosen.address)
           && ReplicationHistoryChecker.isUsable(leader, master, other)
-          && other.infoAt()
+          && other.info().receivedAt()
               >= markedDownAt.getOrDefault(new Observation(leader, other.address()), 0L)) {
         world
             .server(other.address())
@@ -121,7 +120,10 @@ public final class ReplicaPreferenceChecker implements SimulationObserver {
   private static boolean isLinkedLately(
       SimulatedSupervisor leader, PrimaryView master, SimulatedDataServer node) {
     long longest = MAX_LINK_DOWN_PERIODS * master.settings().downAfterMillis();
-    return leader.lastInfoOf(node).filter(r -> 1_000 * r.linkDownSeconds() <= longest).isPresent();
+    return leader
+        .lastInfoOf(node)
+        .filter(r -> 1_000 * r.upstream().link().downSeconds() <= longest)
+        .isPresent();
   }
 
   /** The node's last INFO as a replica; empty if there is none or it reported another role. */
@@ -129,16 +131,16 @@ public final class ReplicaPreferenceChecker implements SimulationObserver {
       SimulatedSupervisor leader, PrimaryView master, SimulatedDataServer node) {
     return leader
         .lastInfoOf(node)
-        .filter(info -> info.role().equals(Optional.of(Role.REPLICA)))
+        .filter(info -> info.isReplica())
         .map(info ->
             new Report(
                 new Data(
                     kinship(leader, master, info),
                     info.history().map(History::id),
-                    info.linkDownSeconds() < 0,
+                    info.upstream().link().downSeconds() < 0,
                     info.history().filter(own -> hasDiverged(leader, master, own)).isPresent()),
-                info.priority().orElseThrow(),
-                info.replicaOffset().orElseThrow()));
+                info.upstream().priority().orElseThrow(),
+                info.upstream().offset().orElseThrow()));
   }
 
   /**
@@ -149,8 +151,8 @@ public final class ReplicaPreferenceChecker implements SimulationObserver {
     return world.servers().stream()
         .flatMap(node -> leader.lastInfoOf(node).stream())
         .filter(info ->
-            info.primary().equals(Optional.of(master.node().address()))
-                && info.linkDownSeconds() >= 0)
+            info.upstream().link().master().equals(Optional.of(master.node().address()))
+                && info.upstream().link().downSeconds() >= 0)
         .flatMap(info -> info.history().stream())
         .anyMatch(later ->
             later.previousId().equals(own.id()) && later.kinshipOf(own) == Kinship.FOREIGN);

@@ -51,7 +51,7 @@ public final class ReplicationHistoryChecker implements SimulationObserver {
     }
     Optional<History> lost = history(leader, master.node().address());
     NodeInfo report = leader.lastInfoOf(chosen).orElseThrow();
-    boolean neverSynced = report.linkDownSeconds() < 0;
+    boolean neverSynced = report.upstream().link().downSeconds() < 0;
     Optional<Kinship> kinship = kinship(lost, report);
     boolean foreign = kinship.equals(Optional.of(Kinship.FOREIGN));
     if (!kinship.equals(Optional.of(Kinship.SAME))
@@ -70,7 +70,7 @@ public final class ReplicationHistoryChecker implements SimulationObserver {
     if (followsOn(master, lost, report)) {
       return; // The replica has the master's new replication ID, which the leader has not seen.
     }
-    if (report.keepsMore()) {
+    if (report.upstream().link().masterLostWrites()) {
       return; // The master restarted without some data that this replica still has.
     }
     for (NodeView other : master.replicas()) {
@@ -98,7 +98,7 @@ public final class ReplicationHistoryChecker implements SimulationObserver {
 
   /** A promoted replica keeps its data, but reports it under the previous replication ID. */
   private static boolean holdsLostData(NodeInfo node, SimulatedDataServer master) {
-    boolean isPromoted = node.role().filter(role -> role != Role.REPLICA).isPresent();
+    boolean isPromoted = node.replication().role().filter(role -> role != Role.REPLICA).isPresent();
     return node.history()
         .filter(h ->
             master.hasForgotten(h.id())
@@ -107,8 +107,8 @@ public final class ReplicationHistoryChecker implements SimulationObserver {
   }
 
   private static boolean followsOn(PrimaryView master, Optional<History> lost, NodeInfo chosen) {
-    return chosen.primary().equals(Optional.of(master.node().address()))
-        && chosen.linkDownSeconds() >= 0
+    return chosen.upstream().link().master().equals(Optional.of(master.node().address()))
+        && chosen.upstream().link().downSeconds() >= 0
         && continues(lost, chosen);
   }
 
@@ -118,7 +118,7 @@ public final class ReplicationHistoryChecker implements SimulationObserver {
 
   /** Whether the chosen node is linked or promoted, and has all the other one's data. */
   private boolean goesOnFrom(NodeInfo chosen, SimulatedSupervisor leader, Endpoint address) {
-    return chosen.linkDownSeconds() == 0
+    return chosen.upstream().link().downSeconds() == 0
         && history(leader, address)
             .flatMap(has -> chosen.history().map(kept -> kept.kinshipOf(has)))
             .equals(Optional.of(Kinship.PRIOR));
@@ -127,7 +127,7 @@ public final class ReplicationHistoryChecker implements SimulationObserver {
   private boolean isFollowed(SimulatedSupervisor leader, SimulatedDataServer chosen) {
     return world.servers().stream()
         .flatMap(node -> leader.lastInfoOf(node).stream())
-        .anyMatch(info -> info.primary().equals(Optional.of(chosen.address)));
+        .anyMatch(info -> info.upstream().link().master().equals(Optional.of(chosen.address)));
   }
 
   /**
@@ -157,7 +157,7 @@ public final class ReplicationHistoryChecker implements SimulationObserver {
         + ", "
         + report.history()
         + ", "
-        + report.linkDownSeconds()
+        + report.upstream().link().downSeconds()
         + " s without a link to its master";
   }
 
@@ -175,10 +175,10 @@ public final class ReplicationHistoryChecker implements SimulationObserver {
     return !node.isDown()
         && node.link().connected()
         && now - node.link().lastValidReply() <= RECENT_MILLIS
-        && node.infoAt() >= 0
-        && now - node.infoAt() <= RECENT_MILLIS
-        && node.priority() > 0
-        && node.keys().orElse(1) > 0
+        && node.info().receivedAt() >= 0
+        && now - node.info().receivedAt() <= RECENT_MILLIS
+        && node.info().priority() > 0
+        && node.info().keys().orElse(1) > 0
         && !master.eligibilityOf(node).inFullSync();
   }
 
@@ -192,15 +192,15 @@ public final class ReplicationHistoryChecker implements SimulationObserver {
       Optional<History> lost,
       boolean chosenIsForeign) {
     Optional<NodeInfo> report = world.server(address).flatMap(leader::lastInfoOf);
-    if (report.isEmpty() || report.get().linkDownSeconds() < 0) {
+    if (report.isEmpty() || report.get().upstream().link().downSeconds() < 0) {
       return false;
     }
-    if (report.get().linkDownSeconds() > 2) {
+    if (report.get().upstream().link().downSeconds() > 2) {
       return false;
     }
     Optional<Kinship> kinship = kinship(lost, report.get());
     return kinship.isEmpty()
-        ? lost.isEmpty() && report.get().role().equals(Optional.of(Role.REPLICA))
+        ? lost.isEmpty() && report.get().replication().role().equals(Optional.of(Role.REPLICA))
         : kinship.get() == Kinship.SAME || (chosenIsForeign && kinship.get() == Kinship.PRIOR);
   }
 }

@@ -220,7 +220,7 @@ final class StockMutationTest {
             "engine.model.LastInfo",
             "own.forkedAt() > 1",
             "false",
-            "io.sentinelha.core.engine.model.LastInfoTest#aServerThatHasSyncedUnseenKeepsItsAncestry"),
+            "io.sentinelha.core.engine.LastInfoTest#aServerThatHasSyncedUnseenKeepsItsAncestry"),
         mutation(
             "an old file is the only copy",
             "engine.failover.CopyTracker",

@@ -83,16 +83,18 @@ final class RedisInstanceState {
 
   /** Applies an INFO reply. Absent fields keep their values. */
   void reported(NodeInfo info, long now) {
-    info.runId().ifPresent(id -> runId = id);
-    linkDownMillis = info.linkDownSeconds() * 1_000;
-    if (info.primary().isPresent() && !info.primary().equals(follows)) {
-      follows = info.primary();
+    runId = info.isFrom(runId) ? runId : info.runId();
+    linkDownMillis = info.upstream().link().downSeconds() * 1_000;
+    if (info.upstream().link().master().isPresent()
+        && !info.upstream().link().master().equals(follows)) {
+      follows = info.upstream().link().master();
       followsSince = now;
     }
-    info.linkUp().ifPresent(up -> linkUp = up);
-    info.priority().ifPresent(p -> priority = p);
-    info.replicaOffset().ifPresent(o -> offset = o);
-    info.role()
+    info.upstream().link().up().ifPresent(up -> linkUp = up);
+    info.upstream().priority().ifPresent(p -> priority = p);
+    info.upstream().offset().ifPresent(o -> offset = o);
+    info.replication()
+        .role()
         .filter(r -> r != role)
         .ifPresent(r -> {
           role = r;

@@ -61,7 +61,7 @@ final class RedisReplyHandler {
     Role before = from.role;
     boolean isMaster = from == master.node;
     if (isMaster) {
-      for (Endpoint replica : info.replicas()) {
+      for (Endpoint replica : info.replication().attached().all()) {
         if (!master.replicas.containsKey(replica) && !replica.equals(from.address)) {
           self.addReplica(master, replica);
           RedisInstanceState added = master.replicas.get(replica);

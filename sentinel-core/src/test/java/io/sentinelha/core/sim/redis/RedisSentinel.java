@@ -389,8 +389,7 @@ public final class RedisSentinel extends SimulatedSentinel {
       case LinkRequest.Ping _ ->
           from.toClient(new Event.PingAnswered(from.link(), attempt, Event.PingReply.PONG));
       case LinkRequest.Info _ ->
-          from.toClient(
-              new Event.InfoAnswered(from.link(), attempt, Optional.of(NodeInfo.parse(""))));
+          from.toClient(new Event.InfoAnswered(from.link(), attempt, Optional.of(NodeInfo.NONE)));
       case LinkRequest.Hello hello -> {
         onHello(hello.payload());
         from.toClient(new Event.HelloAnswered(from.link(), attempt, hello.masterId(), true));

@@ -106,7 +106,7 @@ public final class LostMasterDrill {
     }
     return group.replicas().stream()
         .noneMatch(r ->
-            r.priority() > 0
+            r.info().priority() > 0
                 && world.server(r.address()).filter(SimulatedHost::isRunning).isPresent());
   }
 

@@ -3,7 +3,8 @@ package io.sentinelha.core.status.nodeconfig;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.acl.AclRules;
-import io.sentinelha.core.info.NodeFacts;
+import io.sentinelha.core.engine.NodeFacts;
+import io.sentinelha.core.engine.NodeInfo;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -12,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The replies to ACL LIST follow the documentation of Valkey 9.2. No server has written them. */
 final class AclRolesTest {
 
-  private static final NodeFacts VALKEY = NodeFacts.parse("valkey_version:9.2.0\r\n");
+  private static final NodeFacts VALKEY = NodeInfo.parse("valkey_version:9.2.0\r\n");
   private static final String READS = "~a:* -@all +get";
 
   private static List<String> listing(String reader, String app) {

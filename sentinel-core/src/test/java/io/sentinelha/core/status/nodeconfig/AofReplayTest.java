@@ -3,7 +3,7 @@ package io.sentinelha.core.status.nodeconfig;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.acl.AclRules;
-import io.sentinelha.core.info.NodeFacts;
+import io.sentinelha.core.engine.NodeInfo;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -38,7 +38,7 @@ final class AofReplayTest {
   void theRightsOfTheDefaultUserDecide(String rules, AofReplay expected) {
     assertThat(
             AofReplay.of(
-                NodeFacts.parse("redis_version:7.0.15"), AclRules.of(List.of(rules.split(" ")))))
+                NodeInfo.parse("redis_version:7.0.15"), AclRules.of(List.of(rules.split(" ")))))
         .isEqualTo(expected);
   }
 
@@ -49,8 +49,7 @@ final class AofReplayTest {
     "redis_version:7.2.4 valkey_version:9.1.0, SKIPS_ORDINARY_WRITES"
   })
   void onlySomeServersCheckThem(String info, AofReplay expected) {
-    assertThat(
-            AofReplay.of(NodeFacts.parse(info.replace(" ", "\r\n")), AclRules.of(List.of("off"))))
+    assertThat(AofReplay.of(NodeInfo.parse(info.replace(" ", "\r\n")), AclRules.of(List.of("off"))))
         .isEqualTo(expected);
   }
 }

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import io.sentinelha.core.engine.AcceptedDifferences;
 import io.sentinelha.core.engine.Endpoint;
-import io.sentinelha.core.info.NodeFacts;
+import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.status.Finding;
 import io.sentinelha.core.status.Precheck;
 import io.sentinelha.core.status.health.GroupOfThree;
@@ -41,7 +41,7 @@ final class DriftFindingsTest {
     }
     String info = "used_memory:5000\nmaster_link_status:up\n";
     return new NodeReplies(
-        at, true, new NodeSettings(settings, NodeFacts.parse(info)), List.of(users));
+        at, true, new NodeSettings(settings, NodeInfo.parse(info)), List.of(users));
   }
 
   private static List<Precheck.Item> objections(

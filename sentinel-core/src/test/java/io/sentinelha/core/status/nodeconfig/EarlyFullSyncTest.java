@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.engine.AcceptedDifferences;
 import io.sentinelha.core.engine.Endpoint;
-import io.sentinelha.core.info.NodeFacts;
+import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.status.Precheck;
 import io.sentinelha.core.status.health.GroupOfThree;
 import io.sentinelha.core.status.nodeconfig.DriftFindings.NodeReplies;
@@ -35,7 +35,7 @@ final class EarlyFullSyncTest {
       settings.put(pair.split("=")[0], pair.split("=")[1]);
     }
     return new NodeReplies(
-        at, isPromotable, new NodeSettings(settings, NodeFacts.parse(info)), List.of());
+        at, isPromotable, new NodeSettings(settings, NodeInfo.parse(info)), List.of());
   }
 
   private List<Precheck.Item> notes(NodeReplies master, NodeReplies replica) {
@@ -98,7 +98,7 @@ final class EarlyFullSyncTest {
         new NodeReplies(
             GroupOfThree.MASTER,
             true,
-            new NodeSettings(Map.of(), NodeFacts.parse(REDIS)),
+            new NodeSettings(Map.of(), NodeInfo.parse(REDIS)),
             List.of());
 
     assertThat(notes(silent, silent)).isEmpty();

@@ -3,7 +3,7 @@ package io.sentinelha.core.status.nodeconfig;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.engine.AcceptedDifferences;
-import io.sentinelha.core.info.NodeFacts;
+import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.status.Precheck;
 import io.sentinelha.core.status.health.GroupOfThree;
 import io.sentinelha.core.status.health.SwitchoverObjections;
@@ -25,7 +25,7 @@ final class LongSyncTimeoutTest {
     }
     var master =
         new NodeReplies(
-            GroupOfThree.MASTER, true, new NodeSettings(settings, NodeFacts.parse("")), List.of());
+            GroupOfThree.MASTER, true, new NodeSettings(settings, NodeInfo.NONE), List.of());
     return new DriftFindings(new GroupOfThree("none").commands(), false, AcceptedDifferences.NONE)
         .precheck(master, List.of());
   }

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sentinelha.core.acl.NodePermission;
 import io.sentinelha.core.engine.Credentials;
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.PrimarySettings;
-import io.sentinelha.core.info.NodeFacts;
 import io.sentinelha.core.status.Observations;
 import io.sentinelha.core.status.Precheck;
 import io.sentinelha.core.status.RemedyCommands;
@@ -62,7 +62,7 @@ final class PrecheckTest {
           new Endpoint("h", port),
           isDown ? NodeConfig.Contact.DOWN : NodeConfig.Contact.ANSWERED,
           priority,
-          NodeFacts.parse(info(versionInLastInfo.orElse(version))),
+          NodeInfo.parse(info(versionInLastInfo.orElse(version))),
           List.of(
                   List.of("masterauth", auth),
                   List.of("masteruser", user),
@@ -147,8 +147,8 @@ final class PrecheckTest {
     "bundled, expiring, true"
   })
   void whichServerLoadsWhichDump(String reader, String writer, boolean loads) {
-    ServerVersion source = NodeFacts.parse(info(writer)).server().version().orElseThrow();
-    assertThat(NodeFacts.parse(info(reader)).server().version().orElseThrow().loadsDumpOf(source))
+    ServerVersion source = NodeInfo.parse(info(writer)).server().version().orElseThrow();
+    assertThat(NodeInfo.parse(info(reader)).server().version().orElseThrow().loadsDumpOf(source))
         .isEqualTo(loads);
   }
 

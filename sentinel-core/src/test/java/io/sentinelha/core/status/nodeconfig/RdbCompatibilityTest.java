@@ -2,7 +2,7 @@ package io.sentinelha.core.status.nodeconfig;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.core.info.NodeFacts;
+import io.sentinelha.core.engine.NodeInfo;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
@@ -13,11 +13,11 @@ final class RdbCompatibilityTest {
 
   @Test
   void aFutureReleaseLoadsTheVersionsUpToItsOwn() {
-    assertThat(RdbCompatibility.tooOld(NodeFacts.parse(FUTURE_REDIS), 15, OptionalInt.of(15)))
+    assertThat(RdbCompatibility.tooOld(NodeInfo.parse(FUTURE_REDIS), 15, OptionalInt.of(15)))
         .isEmpty();
-    assertThat(RdbCompatibility.tooOld(NodeFacts.parse(FUTURE_REDIS), 16, OptionalInt.of(15)))
+    assertThat(RdbCompatibility.tooOld(NodeInfo.parse(FUTURE_REDIS), 16, OptionalInt.of(15)))
         .contains("Redis 8.10.0");
-    assertThat(RdbCompatibility.tooOld(NodeFacts.parse(FUTURE_REDIS), 80, OptionalInt.empty()))
+    assertThat(RdbCompatibility.tooOld(NodeInfo.parse(FUTURE_REDIS), 80, OptionalInt.empty()))
         .isPresent();
   }
 
@@ -25,9 +25,8 @@ final class RdbCompatibilityTest {
   void theBundledServerLoadsNoFutureVersion() {
     String bundled = "redis_version:7.0.15\r\natomicvar_api:java\r\n";
 
-    assertThat(RdbCompatibility.tooOld(NodeFacts.parse(bundled), 14, OptionalInt.empty()))
-        .isEmpty();
-    assertThat(RdbCompatibility.tooOld(NodeFacts.parse(bundled), 15, OptionalInt.empty()))
+    assertThat(RdbCompatibility.tooOld(NodeInfo.parse(bundled), 14, OptionalInt.empty())).isEmpty();
+    assertThat(RdbCompatibility.tooOld(NodeInfo.parse(bundled), 15, OptionalInt.empty()))
         .isPresent();
   }
 }

@@ -2,7 +2,7 @@ package io.sentinelha.core.status.nodeconfig;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.core.info.NodeFacts;
+import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.status.nodeconfig.SettingDrift.NodeSettings;
 import java.util.HashMap;
 import java.util.Map;
@@ -22,7 +22,7 @@ final class SettingDriftTest {
         settings.put(pair.split("=", 2)[0], pair.split("=", 2)[1]);
       }
     }
-    return new NodeSettings(settings, NodeFacts.parse(INFO));
+    return new NodeSettings(settings, NodeInfo.parse(INFO));
   }
 
   @ParameterizedTest
@@ -69,7 +69,7 @@ final class SettingDriftTest {
   @Test
   void aMissingModuleIsADifferenceAndAnExtraOneIsNot() {
     NodeSettings withJson =
-        new NodeSettings(Map.of(), NodeFacts.parse("module:name=ReJSON,ver=1\r\n"));
+        new NodeSettings(Map.of(), NodeInfo.parse("module:name=ReJSON,ver=1\r\n"));
 
     assertThat(SettingDrift.between(withJson, node(""), false)).hasSize(1);
     assertThat(SettingDrift.between(node(""), withJson, false)).isEmpty();
@@ -77,7 +77,7 @@ final class SettingDriftTest {
 
   @Test
   void aNodeThatRefusedConfigGetDiffersFromNothing() {
-    NodeSettings unknown = new NodeSettings(Map.of(), NodeFacts.parse(INFO));
+    NodeSettings unknown = new NodeSettings(Map.of(), NodeInfo.parse(INFO));
 
     assertThat(SettingDrift.between(node("appendonly=yes"), unknown, false)).isEmpty();
     assertThat(SettingDrift.dataLoss(node("appendonly=yes"), unknown)).isEmpty();
@@ -86,10 +86,9 @@ final class SettingDriftTest {
   @Test
   void theStopOfASourceIsNeitherSpreadNorUndone() {
     SettingDrift.NodeSettings stopped =
-        new SettingDrift.NodeSettings(
-            Map.of("min-replicas-to-write", "1000000"), NodeFacts.parse(""));
+        new SettingDrift.NodeSettings(Map.of("min-replicas-to-write", "1000000"), NodeInfo.NONE);
     SettingDrift.NodeSettings usual =
-        new SettingDrift.NodeSettings(Map.of("min-replicas-to-write", "0"), NodeFacts.parse(""));
+        new SettingDrift.NodeSettings(Map.of("min-replicas-to-write", "0"), NodeInfo.NONE);
 
     assertThat(SettingDrift.between(stopped, usual, false)).isEmpty();
     assertThat(SettingDrift.between(usual, stopped, false)).isEmpty();

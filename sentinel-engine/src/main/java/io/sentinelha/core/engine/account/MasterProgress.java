@@ -1,7 +1,7 @@
 package io.sentinelha.core.engine.account;
 
+import io.sentinelha.core.engine.EngineTime;
 import io.sentinelha.core.engine.History;
-import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.MonitoredMaster;

@@ -1,9 +1,9 @@
 package io.sentinelha.core.engine.account;
 
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.EngineTime;
 import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.Role;
-import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import java.util.HashMap;

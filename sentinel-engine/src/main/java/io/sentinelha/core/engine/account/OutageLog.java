@@ -3,7 +3,7 @@ package io.sentinelha.core.engine.account;
 import io.sentinelha.core.engine.Account.Cause;
 import io.sentinelha.core.engine.Account.Moment;
 import io.sentinelha.core.engine.Account.What;
-import io.sentinelha.core.engine.context.EngineTime;
+import io.sentinelha.core.engine.EngineTime;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -9,9 +9,9 @@ import io.sentinelha.core.engine.Account.What;
 import io.sentinelha.core.engine.DataOrder;
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.EngineTime;
 import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.context.EngineContext;
-import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import java.util.List;
@@ -84,7 +84,8 @@ final class RestartDataLoss {
             .anyMatch(r -> !r.isDown() && r.info().history().map(History::id).equals(had.stream()));
     boolean isKept =
         master.replicas().stream()
-            .anyMatch(r -> r.info().refusesEmptyMaster() || r.info().masterLostWrites());
+            .anyMatch(r ->
+                r.info().upstream().link().refusesEmptyMaster() || r.info().masterLostWrites());
     boolean isQuiet = !master.isDown() && master.isIdle();
     return !isHeld || (isQuiet && !isKept && EngineTime.passed(ctx.now, since, SETTLED_MILLIS));
   }

@@ -2,7 +2,7 @@ package io.sentinelha.core.engine.account;
 
 import io.sentinelha.core.engine.Account.Vote;
 import io.sentinelha.core.engine.Account.Vote.State;
-import io.sentinelha.core.engine.context.EngineTime;
+import io.sentinelha.core.engine.EngineTime;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -32,7 +32,7 @@ final class SelectionDelay {
     Optional<Endpoint> gone = Optional.of(selection.master().address());
     return selection.replicas().stream()
         .filter(r -> ReplicaSelection.isEligible(r, selection))
-        .anyMatch(r -> r.info().replicationUp() && r.info().replicatesFrom().equals(gone));
+        .anyMatch(r -> r.info().status().isUp() && r.info().replicatesFrom().equals(gone));
   }
 
   /** Whether a replica that answers has sent no INFO since the failover began. */

@@ -38,7 +38,7 @@ public record BundledListener(EngineContext ctx, MonitoredMaster master)
   public void peerReplied(PeerSupervisor peer, Event.OfConnection reply) {
     if (reply instanceof Event.InfoAnswered e) {
       e.info()
-          .map(info -> info.rememberedViews().get(master.name))
+          .map(info -> info.voting().rememberedViews().get(master.name))
           .ifPresent(new GroupMemory(master)::peerReported);
     }
   }

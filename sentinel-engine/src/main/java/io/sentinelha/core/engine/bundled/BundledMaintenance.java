@@ -51,7 +51,7 @@ record BundledMaintenance(EngineContext ctx, MonitoredMaster master) {
     Optional<View> led = ServerViews.ledBy(master, master.node());
     long epoch = Math.max(master.configEpoch.value(), led.map(v -> v.term().epoch()).orElse(0L));
     boolean needsViewChange =
-        reachable.stream().anyMatch(node -> node.info().fencedIn() > epoch)
+        reachable.stream().anyMatch(node -> node.info().lossless().fencedIn() > epoch)
             || (Fencing.isManaged(master)
                 ? led.isEmpty()
                 : Fencing.of(master) == Fencing.PROMISES && isReadyForFirstView(reachable));
@@ -61,7 +61,7 @@ record BundledMaintenance(EngineContext ctx, MonitoredMaster master) {
     }
     master.electionTimer.cancel();
     for (DataNode node : reachable) {
-      if (node.info().fencedIn() != 0 && node.followsMaster() && isDue(node)) {
+      if (node.info().lossless().fencedIn() != 0 && node.followsMaster() && isDue(node)) {
         send(node, new LinkRequest.FenceReplica(epoch, false));
       }
       if (led.isPresent()) {
@@ -74,7 +74,8 @@ record BundledMaintenance(EngineContext ctx, MonitoredMaster master) {
   /** Supervisors that lost their state must not start below the epochs that servers have seen. */
   private void learnEpoch(List<DataNode> reachable) {
     for (DataNode node : reachable) {
-      long ranked = Math.max(ServerViews.rank(node).term().epoch(), node.info().fencedIn());
+      long ranked =
+          Math.max(ServerViews.rank(node).term().epoch(), node.info().lossless().fencedIn());
       long epoch = Math.max(ServerViews.promised(node).epoch(), ranked);
       if (epoch > ctx.currentEpoch.value() && ctx.currentEpoch.believes(epoch)) {
         ctx.durability.whenSaved(ctx.durability.change(), List.of(master.adopt(new Epoch(epoch))));
@@ -150,7 +151,7 @@ record BundledMaintenance(EngineContext ctx, MonitoredMaster master) {
                 .flatMap(Report::view)
                 .filter(v -> v.term().equals(led.term()))
                 .isPresent()
-            && (node == master.node() || node.info().replicationUp());
+            && (node == master.node() || node.info().status().isUp());
     if (!hasCaughtUp || !isDue(master.node()) || isInPlace(node)) {
       return;
     }
@@ -178,7 +179,7 @@ record BundledMaintenance(EngineContext ctx, MonitoredMaster master) {
     return leader != null
         && own != null
         && own.promised().equals(leader.promised())
-        && node.info().fencedIn() == 0
+        && node.info().lossless().fencedIn() == 0
         && (node == master.node()
             || (node.isReplicaOfMaster() && master.node().info().attached().contains(node.address)))
         && leader

@@ -154,7 +154,8 @@ public record BundledProtocol(EngineContext ctx, MonitoredMaster master)
       return;
     }
     for (DataNode replica : master.replicas()) {
-      if (replica.info().fencedIn() == stage.epoch().value() && !replica.followsMaster()) {
+      if (replica.info().lossless().fencedIn() == stage.epoch().value()
+          && !replica.followsMaster()) {
         new RoleCommands(ctx, master).replicaOf(replica, promoted);
       } else {
         new RoleCommands(ctx, master).resume(replica, promoted, epochOf(promoted));

@@ -1,8 +1,8 @@
 package io.sentinelha.core.engine.bundled;
 
+import io.sentinelha.core.engine.EngineTime;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.context.EngineContext;
-import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.failover.Assessor;
 import io.sentinelha.core.engine.failover.DemotedMaster;
 import io.sentinelha.core.engine.model.DataNode;

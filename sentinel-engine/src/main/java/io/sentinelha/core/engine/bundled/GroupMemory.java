@@ -1,8 +1,8 @@
 package io.sentinelha.core.engine.bundled;
 
-import io.sentinelha.core.engine.context.EngineTime;
+import io.sentinelha.core.engine.EngineTime;
+import io.sentinelha.core.engine.LastInfo;
 import io.sentinelha.core.engine.model.DataNode;
-import io.sentinelha.core.engine.model.LastInfo;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.quorum.view.Report;
 import io.sentinelha.quorum.view.View;

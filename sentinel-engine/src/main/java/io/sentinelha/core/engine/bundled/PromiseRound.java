@@ -3,12 +3,12 @@ package io.sentinelha.core.engine.bundled;
 import io.sentinelha.core.engine.Account.Verdict;
 import io.sentinelha.core.engine.Account.Verdict.Judgement;
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.EngineTime;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.context.EngineContext;
-import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.failover.Assessor;
 import io.sentinelha.core.engine.failover.FailoverAbort;
 import io.sentinelha.core.engine.failover.FailoverInhibitors;
@@ -91,7 +91,7 @@ final class PromiseRound {
 
   private boolean hasPromised(DataNode node) {
     return fencing == Fencing.FENCE_COMMAND
-        ? node.info().fencedIn() == stage.epoch().value()
+        ? node.info().lossless().fencedIn() == stage.epoch().value()
             && !node.info().isLoading()
             && node.info().report().isPresent()
         : ServerViews.promised(node).equals(stage.term());

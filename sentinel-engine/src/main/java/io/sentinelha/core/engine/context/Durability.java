@@ -2,6 +2,7 @@ package io.sentinelha.core.engine.context;
 
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.Effect;
+import io.sentinelha.core.engine.EngineTime;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

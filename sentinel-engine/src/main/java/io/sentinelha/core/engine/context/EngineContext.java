@@ -5,6 +5,7 @@ import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Electorate;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.EngineReply;
+import io.sentinelha.core.engine.EngineTime;
 import io.sentinelha.core.engine.LinkId;
 import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.TunablePeriod;

@@ -1,5 +1,7 @@
 package io.sentinelha.core.engine.context;
 
+import io.sentinelha.core.engine.EngineTime;
+
 /**
  * Measures how far the event loop is behind its input. An overloaded supervisor could mistake its
  * own lag for a node timeout, so failure detection subtracts it.

@@ -1,5 +1,6 @@
 package io.sentinelha.core.engine.context;
 
+import io.sentinelha.core.engine.EngineTime;
 import java.util.function.IntSupplier;
 
 /**

@@ -1,5 +1,6 @@
 package io.sentinelha.core.engine.context;
 
+import io.sentinelha.core.engine.EngineTime;
 import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.TunablePeriod;

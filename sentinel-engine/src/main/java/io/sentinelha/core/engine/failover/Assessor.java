@@ -196,10 +196,10 @@ public record Assessor(EngineContext ctx, MonitoredMaster master) {
   private boolean wouldLoseWrites(SelectionContext usual) {
     return master.node().isDrained()
         && ReplicaSelection.best(usual.replicas(), usual)
-            .filter(best -> !best.info().replicationUp() || master.hasDrained())
+            .filter(best -> !best.info().status().isUp() || master.hasDrained())
             .filter(best ->
                 usual.replicas().stream()
-                    .anyMatch(r -> r.info().replicationUp() && r.offset() > best.offset()))
+                    .anyMatch(r -> r.info().status().isUp() && r.offset() > best.offset()))
             .isPresent();
   }
 

@@ -2,14 +2,14 @@ package io.sentinelha.core.engine.failover;
 
 import io.sentinelha.core.engine.CopyState;
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.EngineTime;
 import io.sentinelha.core.engine.KeyStats;
+import io.sentinelha.core.engine.LastInfo;
 import io.sentinelha.core.engine.NodeData;
 import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.context.EngineContext;
-import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.GroupCopies;
-import io.sentinelha.core.engine.model.LastInfo;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import java.util.HashSet;
 import java.util.List;
@@ -67,7 +67,7 @@ public record CopyTracker(EngineContext ctx, MonitoredMaster master) {
       copies().set(node, CopyState.COVERED);
     }
     boolean isYoung =
-        (hasRestarted && !node.info().isSettled()) || node.data().stats().hasJustStarted();
+        (hasRestarted && !node.info().server().isSettled()) || node.data().stats().hasJustStarted();
     if (node != master.current() && isYoung) {
       startReported(node);
     }
@@ -182,7 +182,7 @@ public record CopyTracker(EngineContext ctx, MonitoredMaster master) {
     }
     if (copies().stateOf(node) == CopyState.UNKNOWN) {
       copies().set(node, CopyState.CURRENT);
-    } else if (node.info().isSettled()) {
+    } else if (node.info().server().isSettled()) {
       acceptMastersData();
     }
     Listing listing = new Listing(node.info());
@@ -209,14 +209,14 @@ public record CopyTracker(EngineContext ctx, MonitoredMaster master) {
 
   /** A standby's head loses its replicas together with its source. */
   private boolean takesWritesAlone(DataNode node) {
-    return node.info().goodReplicas() < 0 && node.feed.filter(feed -> !feed.isUp()).isEmpty();
+    return node.info().replicas().good() < 0 && node.feed.filter(feed -> !feed.isUp()).isEmpty();
   }
 
   /** The replicas in the master's INFO, as sets, since a group can have hundreds. */
   private record Listing(Set<Endpoint> attached, Set<Endpoint> stalled) {
     Listing(LastInfo info) {
-      this(new HashSet<>(info.attached()), new HashSet<>(info.synchronizing()));
-      stalled.addAll(info.silent());
+      this(new HashSet<>(info.attached()), new HashSet<>(info.replicas().synchronizing()));
+      stalled.addAll(info.replicas().silent());
     }
   }
 

@@ -68,7 +68,7 @@ public record DemotedMaster(EngineContext ctx, MonitoredMaster master) {
     return master
         .topology
         .importer()
-        .filter(node -> !wasMaster || node.info().replicationUp() || node.info().inFullSync())
+        .filter(node -> !wasMaster || node.info().status().isUp() || node.info().inFullSync())
         .isPresent();
   }
 
@@ -77,7 +77,7 @@ public record DemotedMaster(EngineContext ctx, MonitoredMaster master) {
    * Sentinel does that to a promoted replica if it has not yet learned of the promotion.
    */
   public boolean replicatesFromDownNode(DataNode node) {
-    return !node.info().replicationUp()
+    return !node.info().status().isUp()
         && master.topology.upstream(node).filter(DataNode::isDown).isPresent();
   }
 }

@@ -130,7 +130,7 @@ public record Failback(EngineContext ctx, MonitoredMaster master) {
   private boolean isHealthy(DataNode replica) {
     return replica.role.reported == Role.REPLICA
         && replica.followsMaster()
-        && replica.info().replicationUp()
+        && replica.info().status().isUp()
         && !MemoryFit.lacksMemory(replica, master.node())
         && new Switchover(ctx, master).refusal(Optional.of(replica.address)).isEmpty();
   }

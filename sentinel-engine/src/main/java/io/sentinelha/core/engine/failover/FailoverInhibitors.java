@@ -1,11 +1,11 @@
 package io.sentinelha.core.engine.failover;
 
+import io.sentinelha.core.engine.EngineTime;
 import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.Restraint;
 import io.sentinelha.core.engine.RestraintKind;
 import io.sentinelha.core.engine.TextValidator;
 import io.sentinelha.core.engine.context.EngineContext;
-import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.PollIntervals;
 import java.util.Optional;

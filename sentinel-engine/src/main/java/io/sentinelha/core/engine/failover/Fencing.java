@@ -1,6 +1,6 @@
 package io.sentinelha.core.engine.failover;
 
-import io.sentinelha.core.engine.context.EngineTime;
+import io.sentinelha.core.engine.EngineTime;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.quorum.view.Report;

@@ -1,9 +1,9 @@
 package io.sentinelha.core.engine.failover;
 
+import io.sentinelha.core.engine.EngineTime;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.context.EngineContext;
-import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.NodeSnapshots;
@@ -34,7 +34,7 @@ public record IsolatedMaster(EngineContext ctx, MonitoredMaster master) {
     if (isIsolated != (refusal.isolatedSince() != EngineTime.NEVER)) {
       master.guard().refusal = refusal.withIsolatedSince(isIsolated ? ctx.now : EngineTime.NEVER);
     }
-    if (master.isIsolated() || master.node().info().goodReplicas() > 0) {
+    if (master.isIsolated() || master.node().info().replicas().good() > 0) {
       master.node().task.wasIsolated = master.isIsolated();
     }
   }
@@ -77,7 +77,7 @@ public record IsolatedMaster(EngineContext ctx, MonitoredMaster master) {
   /** The master lists a replica during its full sync, after which writes resume. */
   private boolean isSynchronizing(DataNode replica) {
     return isResponsive(replica)
-        && !replica.info().replicationUp()
+        && !replica.info().status().isUp()
         && (replica.info().isLoading()
             || master.node().info().attached().contains(replica.address));
   }

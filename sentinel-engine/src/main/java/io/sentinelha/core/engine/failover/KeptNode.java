@@ -45,7 +45,7 @@ public record KeptNode(EngineContext ctx, MonitoredMaster master) {
     if (node.info().isLoading()) {
       return Optional.of("is loading its data: repeat the command when that has ended");
     }
-    if (node.info().isInCluster()) {
+    if (node.info().server().isInCluster()) {
       return Optional.of("is in cluster mode, which does not allow REPLICAOF: name another node");
     }
     if (node != master.node() && node.isAliasOf(master.node())) {

@@ -1,12 +1,12 @@
 package io.sentinelha.core.engine.failover;
 
 import io.sentinelha.core.engine.Effect;
+import io.sentinelha.core.engine.EngineTime;
 import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.Restraint;
 import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.engine.context.EngineContext;
-import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.Failover.Electing;
 import io.sentinelha.core.engine.model.FailoverReason;

@@ -1,9 +1,9 @@
 package io.sentinelha.core.engine.failover;
 
+import io.sentinelha.core.engine.EngineTime;
 import io.sentinelha.core.engine.NodeData;
 import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.engine.context.EngineContext;
-import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MonitorLink;
 import io.sentinelha.core.engine.model.MonitoredMaster;

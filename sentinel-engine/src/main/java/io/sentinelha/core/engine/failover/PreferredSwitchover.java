@@ -64,7 +64,7 @@ public record PreferredSwitchover(EngineContext ctx, MonitoredMaster master) {
     return ctx.mayLead()
         && !master.isBusy()
         && target.isReplicaOfMaster()
-        && target.info().replicationUp()
+        && target.info().status().isUp()
         && master.hasMajority(peer -> master.names(peer, master.node()))
         && new Switchover(ctx, master).refusal(Optional.of(target.address)).isEmpty();
   }

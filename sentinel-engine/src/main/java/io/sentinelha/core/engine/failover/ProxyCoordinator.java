@@ -1,13 +1,13 @@
 package io.sentinelha.core.engine.failover;
 
 import io.sentinelha.core.engine.EngineReply;
+import io.sentinelha.core.engine.EngineTime;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.ProxyState;
 import io.sentinelha.core.engine.ProxyState.Registration;
 import io.sentinelha.core.engine.ProxyState.Status;
 import io.sentinelha.core.engine.context.EngineContext;
-import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.FailoverReason;
 import io.sentinelha.core.engine.model.GroupProxies.Advance;

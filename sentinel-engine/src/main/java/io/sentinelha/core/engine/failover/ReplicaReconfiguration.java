@@ -225,7 +225,7 @@ public record ReplicaReconfiguration(EngineContext ctx, MonitoredMaster master) 
     }
     // A standby's replicas cannot connect while its source is down.
     if (replica.task.reconfiguration == Reconfiguration.IN_PROGRESS
-        && (replica.info().replicationUp() || master.mode.followsSource())) {
+        && (replica.info().status().isUp() || master.mode.followsSource())) {
       replica.task.reconfiguration = Reconfiguration.DONE;
       master.events.publish(EventName.SLAVE_RECONF_DONE, replica);
       master.observer.noteNode(What.REPLICA_LINKED, replica);

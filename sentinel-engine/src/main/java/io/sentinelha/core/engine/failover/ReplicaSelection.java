@@ -3,7 +3,7 @@ package io.sentinelha.core.engine.failover;
 import io.sentinelha.core.engine.Account.Verdict;
 import io.sentinelha.core.engine.Account.Verdict.Judgement;
 import io.sentinelha.core.engine.Eligibility;
-import io.sentinelha.core.engine.context.EngineTime;
+import io.sentinelha.core.engine.EngineTime;
 import io.sentinelha.core.engine.failover.ReplicaData.Doubt;
 import io.sentinelha.core.engine.failover.ReplicaData.Lineage;
 import io.sentinelha.core.engine.model.NodeSnapshot;
@@ -104,7 +104,8 @@ public final class ReplicaSelection {
           exclusion("loading its data from disk", (r, c) -> r.info().isLoading()),
           exclusion("its address leads to the master itself", (r, c) -> r.isAlias()),
           exclusion(
-              "in cluster mode, which does not allow REPLICAOF", (r, c) -> r.info().isInCluster()),
+              "in cluster mode, which does not allow REPLICAOF",
+              (r, c) -> r.info().server().isInCluster()),
           new Exclusion(
               "its last INFO is too old",
               (r, c) -> EngineTime.passed(c.now(), r.info().receivedAt(), c.oldestInfo() + 1),

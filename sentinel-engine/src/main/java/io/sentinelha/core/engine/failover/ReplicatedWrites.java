@@ -67,7 +67,7 @@ public record ReplicatedWrites(EngineContext ctx, MonitoredMaster master) {
   private List<DataNode> connectedReplicas() {
     return master.replicas().stream()
         .filter(r -> !r.isDown() && r.role.reported == Role.REPLICA)
-        .filter(r -> r.followsMaster() && r.info().replicationUp())
+        .filter(r -> r.followsMaster() && r.info().status().isUp())
         .limit(MAX_REPLICAS_SAMPLED)
         .toList();
   }

@@ -146,10 +146,10 @@ public record RoleCommands(EngineContext ctx, MonitoredMaster master) {
 
   /** Whether a role change must begin with FAILOVER ABORT, which is then announced. */
   public boolean abortsFailover(DataNode node) {
-    if (node.info().isFailingOver()) {
+    if (node.info().replication().isFailingOver()) {
       master.events.publish(EventName.ABORT_PENDING_FAILOVER, node);
     }
-    return node.info().isFailingOver();
+    return node.info().replication().isFailingOver();
   }
 
   /**

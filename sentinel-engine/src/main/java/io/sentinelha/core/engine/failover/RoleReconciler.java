@@ -1,6 +1,7 @@
 package io.sentinelha.core.engine.failover;
 
 import io.sentinelha.core.engine.CopyState;
+import io.sentinelha.core.engine.EngineTime;
 import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.LeftAlone;
 import io.sentinelha.core.engine.LinkRequest;
@@ -9,7 +10,6 @@ import io.sentinelha.core.engine.TextValidator;
 import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.engine.context.EngineContext;
-import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.GroupCopies;
@@ -134,7 +134,7 @@ public record RoleReconciler(EngineContext ctx, MonitoredMaster master) {
   private boolean isAstray(DataNode node) {
     long timeout = master.settings().failoverTimeoutMillis();
     long usualWait = master.isMovedByLine() ? Math.min(timeout, helloWait()) : timeout;
-    long fencedIn = node.info().fencedIn();
+    long fencedIn = node.info().lossless().fencedIn();
     boolean isLeftOver =
         (fencedIn != 0 && fencedIn < master.configEpoch.value())
             || new GroupCopies(master).stateOf(node) == CopyState.GIVEN_UP

@@ -31,7 +31,7 @@ record SyncTrial(EngineContext ctx, MonitoredMaster master) {
     Optional<DataNode> follower =
         master.replicas().stream()
             .filter(r -> r != target && !r.isDown() && r.link.canSend(1))
-            .filter(r -> r.followsMaster() && r.info().replicationUp())
+            .filter(r -> r.followsMaster() && r.info().status().isUp())
             .filter(r -> stage.finalOffset() - r.info().offset() < BACKLOG_BYTES)
             .max(Comparator.comparingLong(r -> r.info().offset()));
     if (follower.isEmpty() || !new RoleCommands(ctx, master).replicaOf(follower.get(), target)) {
@@ -50,7 +50,7 @@ record SyncTrial(EngineContext ctx, MonitoredMaster master) {
     // A replica that is denied PSYNC falls back to SYNC, whose link is up too, but has no offset.
     boolean isAccepted =
         hasTried
-            && follower.info().replicationUp()
+            && follower.info().status().isUp()
             && follower.info().offset() >= stage.finalOffset();
     // A silent replica proves nothing, nor does an INFO from before it had time to connect.
     boolean hasFailed = hasTried && follower.infoRequestedAt() >= deadline;

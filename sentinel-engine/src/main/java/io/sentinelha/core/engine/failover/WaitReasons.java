@@ -34,7 +34,7 @@ record WaitReasons(EngineContext ctx, MonitoredMaster master) {
       return master
           .topology
           .importer()
-          .filter(n -> n.info().replicationUp() || n.info().inFullSync())
+          .filter(n -> n.info().status().isUp() || n.info().inFullSync())
           .map(any -> new WaitReason(RestraintKind.IMPORTING));
     }
     if (!master.protocol().delaysForDoubtfulData()) {
@@ -62,7 +62,7 @@ record WaitReasons(EngineContext ctx, MonitoredMaster master) {
   private boolean mayDeliverTo(NodeSnapshot replica) {
     DataNode node = master.node();
     boolean answersWithError = node.link.view().isRefusing(ctx.now) && !node.link.isAuthRejected();
-    return !answersWithError || node.info().synchronizing().contains(replica.address());
+    return !answersWithError || node.info().replicas().synchronizing().contains(replica.address());
   }
 
   /**
@@ -103,6 +103,6 @@ record WaitReasons(EngineContext ctx, MonitoredMaster master) {
             .anyMatch(r ->
                 (!r.isDown() || r.link.isAuthRejected())
                     && r.isReplicaOfMaster()
-                    && r.info().replicationUp());
+                    && r.info().status().isUp());
   }
 }

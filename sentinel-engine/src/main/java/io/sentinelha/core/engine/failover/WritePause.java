@@ -1,9 +1,9 @@
 package io.sentinelha.core.engine.failover;
 
+import io.sentinelha.core.engine.EngineTime;
 import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.context.EngineContext;
-import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.Failover.Reconfiguring;

@@ -1,13 +1,13 @@
 package io.sentinelha.core.engine.machine;
 
 import io.sentinelha.core.engine.ChannelKind;
+import io.sentinelha.core.engine.EngineTime;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.PartitionMark;
 import io.sentinelha.core.engine.SyncDelaySettings;
 import io.sentinelha.core.engine.context.EngineContext;
-import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.failover.MasterDrain;
 import io.sentinelha.core.engine.failover.ReplicaPromotion;
 import io.sentinelha.core.engine.failover.Switchover;

@@ -1,7 +1,6 @@
 package io.sentinelha.core.engine.machine;
 
 import io.sentinelha.core.engine.Event;
-import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.failover.CopyQueries;
 import io.sentinelha.core.engine.failover.VoteHandler;
@@ -52,11 +51,11 @@ record PeerEvents(EngineContext ctx, MasterRegistry registry, PeerSupervisor pee
         }
       }
       case Event.InfoAnswered e -> {
-        peer.isSentinelHa = e.info().map(NodeInfo::isOurKind).orElse(false);
+        peer.isSentinelHa = e.info().map(info -> info.voting().isSentinelHa()).orElse(false);
         peer.isRedisSentinel = !peer.isSentinelHa;
-        peer.hasNoMemberList = e.info().filter(info -> !info.isInCluster()).isPresent();
-        peer.abstains = e.info().map(NodeInfo::abstains).orElse(false);
-        peer.zone = e.info().map(NodeInfo::zone).orElse(peer.zone);
+        peer.hasNoMemberList = e.info().filter(info -> !info.server().isInCluster()).isPresent();
+        peer.abstains = e.info().map(info -> info.voting().abstains()).orElse(false);
+        peer.zone = e.info().map(info -> info.server().zone()).orElse(peer.zone);
         for (MonitoredMaster master : registry.mastersOf(peer)) {
           master.protocolListeners().forEach(listener -> listener.peerReplied(peer, e));
           master.viewChanged();

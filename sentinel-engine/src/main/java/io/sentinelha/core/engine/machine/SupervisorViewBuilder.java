@@ -2,17 +2,18 @@ package io.sentinelha.core.engine.machine;
 
 import io.sentinelha.core.engine.Eligibility;
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.EngineTime;
 import io.sentinelha.core.engine.IgnoredHello;
 import io.sentinelha.core.engine.LeftAlone;
 import io.sentinelha.core.engine.LineChange;
 import io.sentinelha.core.engine.StandbyView;
 import io.sentinelha.core.engine.StockView;
 import io.sentinelha.core.engine.SupervisorView;
+import io.sentinelha.core.engine.SupervisorView.NodeFlags;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PeerView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.core.engine.context.EngineContext;
-import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.failover.Assessor;
 import io.sentinelha.core.engine.failover.FailoverInhibitors;
 import io.sentinelha.core.engine.failover.ProxyCoordinator;
@@ -163,30 +164,18 @@ record SupervisorViewBuilder(EngineContext ctx, MasterRegistry registry) {
     return new NodeView(
         ctx.announced(node.address),
         node == master.node(),
-        node.info().runId(),
         node.link.view(),
         node.health.downSince,
-        node.task.beingPromoted,
-        node.health.scriptKillSent,
-        node.health.restartedAt != EngineTime.NEVER,
-        stage,
-        node.info().receivedAt(),
-        node.infoText(),
+        node.info(),
         node.role.reported,
         node.role.since,
-        node.info().linkDownMillis(),
-        node.info().replicationUp(),
         node.info().replicatesFrom().map(ctx::announced),
-        node.info().priority(),
-        node.info().offset(),
-        node.info().announced(),
-        node.info().goodReplicas(),
-        node.info().history(),
-        node.info().isIncomplete(),
-        node.info().isLoading(),
-        node.info().isInCluster(),
-        node.info().keys(),
-        node.role.hasReplicated);
+        node.role.hasReplicated,
+        new NodeFlags(
+            node.task.beingPromoted,
+            node.health.scriptKillSent,
+            node.health.restartedAt != EngineTime.NEVER,
+            stage));
   }
 
   private static String stageName(Reconfiguration stage) {

@@ -1,8 +1,8 @@
 package io.sentinelha.core.engine.model;
 
 import io.sentinelha.core.engine.ChannelKind;
+import io.sentinelha.core.engine.EngineTime;
 import io.sentinelha.core.engine.context.EngineContext;
-import io.sentinelha.core.engine.context.EngineTime;
 
 /** The state of one of a link's connections, and when to reconnect it. */
 final class ConnectionState {

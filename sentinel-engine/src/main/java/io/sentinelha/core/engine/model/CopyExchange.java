@@ -1,7 +1,7 @@
 package io.sentinelha.core.engine.model;
 
 import io.sentinelha.core.engine.CopyReport;
-import io.sentinelha.core.engine.context.EngineTime;
+import io.sentinelha.core.engine.EngineTime;
 import java.util.Optional;
 
 /** The requests for one peer's {@link CopyReport}, and its last answer. */

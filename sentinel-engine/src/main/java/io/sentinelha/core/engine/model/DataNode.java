@@ -3,7 +3,9 @@ package io.sentinelha.core.engine.model;
 import io.sentinelha.core.engine.DataOrder;
 import io.sentinelha.core.engine.Effect.Audience;
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.EngineTime;
 import io.sentinelha.core.engine.KeyStats;
+import io.sentinelha.core.engine.LastInfo;
 import io.sentinelha.core.engine.LeftAlone;
 import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.NodeData;
@@ -13,13 +15,11 @@ import io.sentinelha.core.engine.StandbyView;
 import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.engine.context.EngineContext;
-import io.sentinelha.core.engine.context.EngineTime;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** A master or a replica as this supervisor knows it. */
 public final class DataNode {
@@ -63,9 +63,6 @@ public final class DataNode {
   public Occupant occupant = Occupant.NONE;
 
   private LastInfo info = LastInfo.NONE;
-
-  /** No decision depends on it, so a checkpoint omits it. */
-  private transient @Nullable String infoText;
 
   private OffsetLog offsets = OffsetLog.EMPTY;
   private WriteProgress writes = WriteProgress.NONE;
@@ -142,7 +139,7 @@ public final class DataNode {
     KeyStats stats = reply.keyStats();
     boolean hasStartedEmpty = stats.hasJustStarted() && stats.load() == KeyStats.Load.NOTHING;
     if (!reply.isLoading() && (reply.keys().orElse(-1) == 0 || hasStartedEmpty)) {
-      emptyProcess = Optional.of(reply.runId().orElse(info.runId()));
+      emptyProcess = Optional.of(reply.isFrom(info.runId()) ? info.runId() : reply.runId());
     }
   }
 
@@ -166,10 +163,6 @@ public final class DataNode {
     boolean isNew = reason.isPresent() && !reason.equals(leftAlone);
     leftAlone = reason;
     return isNew;
-  }
-
-  public String infoText() {
-    return infoText == null ? "" : infoText;
   }
 
   public OffsetLog offsets() {
@@ -304,9 +297,8 @@ public final class DataNode {
   void apply(LastInfo updated, NodeInfo reply) {
     LastInfo before = info;
     info = updated;
-    infoText = reply.text();
     infoNotBefore = Math.max(infosPendingSince, infoRequestedAt());
-    writes = writes.updatedBy(before, info, reply.changes(), infoRequestedAt());
+    writes = writes.updatedBy(before, info, reply.keyspace().changes(), infoRequestedAt());
     if (!info.runId().equals(before.runId())) {
       task.refusedPromotion = false;
       aliases.clear();
@@ -317,8 +309,8 @@ public final class DataNode {
     if (!info.replicatesFrom().equals(before.replicatesFrom())) {
       role.followsSince = info.receivedAt();
     }
-    role.hasReplicated |= followsMaster() && reply.linkUp().orElse(false);
-    if (followsMaster() && reply.role().equals(Optional.of(Role.REPLICA))) {
+    role.hasReplicated |= followsMaster() && reply.upstream().link().isUp();
+    if (followsMaster() && reply.isReplica()) {
       awaitsRepointing = false;
     }
   }
@@ -346,7 +338,7 @@ public final class DataNode {
    * its hellos regardless: if it stays blocked, that is how it is marked as down.
    */
   public boolean blocksHellos() {
-    return info.isFailingOver() && !isConfiguredMaster();
+    return info.replication().isFailingOver() && !isConfiguredMaster();
   }
 
   /** Whether it reports the master role, or is a standby's head, which replicates from the link. */

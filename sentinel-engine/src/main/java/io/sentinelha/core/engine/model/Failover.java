@@ -1,7 +1,7 @@
 package io.sentinelha.core.engine.model;
 
+import io.sentinelha.core.engine.EngineTime;
 import io.sentinelha.core.engine.LinkRequest;
-import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.model.FailoverReason.Planned;
 import io.sentinelha.core.engine.model.FailoverReason.SwitchoverRequest;
 import io.sentinelha.quorum.Ballot;

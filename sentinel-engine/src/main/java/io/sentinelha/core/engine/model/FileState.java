@@ -1,10 +1,10 @@
 package io.sentinelha.core.engine.model;
 
 import io.sentinelha.core.engine.AofState;
+import io.sentinelha.core.engine.EngineTime;
 import io.sentinelha.core.engine.FileSettings;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.ServerSetting;
-import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.quorum.stock.Server;
 import java.util.List;
 import java.util.Optional;

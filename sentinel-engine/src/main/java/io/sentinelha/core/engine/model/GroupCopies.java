@@ -2,9 +2,9 @@ package io.sentinelha.core.engine.model;
 
 import io.sentinelha.core.engine.CopyState;
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.EngineTime;
 import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.SavedCopy;
-import io.sentinelha.core.engine.context.EngineTime;
 import java.util.Map;
 
 /**

@@ -1,8 +1,8 @@
 package io.sentinelha.core.engine.model;
 
+import io.sentinelha.core.engine.EngineTime;
 import io.sentinelha.core.engine.ProxyProgress;
 import io.sentinelha.core.engine.ProxyState;
-import io.sentinelha.core.engine.context.EngineTime;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;

@@ -1,6 +1,7 @@
 package io.sentinelha.core.engine.model;
 
 import io.sentinelha.core.engine.KeyStats;
+import io.sentinelha.core.engine.LastInfo;
 import io.sentinelha.core.engine.SkipMemory;
 import io.sentinelha.core.engine.SkipMemory.Errors;
 import io.sentinelha.core.engine.StockMarks;

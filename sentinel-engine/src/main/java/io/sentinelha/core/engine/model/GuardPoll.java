@@ -1,7 +1,7 @@
 package io.sentinelha.core.engine.model;
 
+import io.sentinelha.core.engine.EngineTime;
 import io.sentinelha.core.engine.Guard;
-import io.sentinelha.core.engine.context.EngineTime;
 
 /** When a node's min-replicas settings were last read and last corrected. */
 public final class GuardPoll {

@@ -1,11 +1,11 @@
 package io.sentinelha.core.engine.model;
 
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.EngineTime;
 import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.NodeData;
 import io.sentinelha.core.engine.SavedRole;
 import io.sentinelha.core.engine.StandbyView;
-import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.quorum.standby.ReceivedLog;
 import io.sentinelha.quorum.standby.RoleRecord;
 import io.sentinelha.quorum.standby.StandbyMemory;

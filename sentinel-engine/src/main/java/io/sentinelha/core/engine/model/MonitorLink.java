@@ -5,13 +5,13 @@ import io.sentinelha.core.engine.Credentials;
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Effect.Audience;
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.EngineTime;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.LinkId;
 import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.LinkView;
 import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.engine.context.EngineContext;
-import io.sentinelha.core.engine.context.EngineTime;
 import java.util.Map;
 import java.util.Optional;
 

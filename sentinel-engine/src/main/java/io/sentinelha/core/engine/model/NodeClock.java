@@ -1,7 +1,8 @@
 package io.sentinelha.core.engine.model;
 
+import io.sentinelha.core.engine.EngineTime;
+import io.sentinelha.core.engine.NodeFacts;
 import io.sentinelha.core.engine.NodeInfo;
-import io.sentinelha.core.engine.context.EngineTime;
 import java.util.OptionalLong;
 
 /**
@@ -25,22 +26,23 @@ final class NodeClock {
    * @param notBefore the node wrote the reply at this time or later
    */
   NodeInfo correct(NodeInfo reply, long notBefore, long now) {
-    if (!reply.runId().orElse(runId).equals(runId)) {
-      runId = reply.runId().orElse(runId);
+    if (!reply.isFrom(runId)) {
+      runId = reply.runId();
       startedAfter = repliedAt;
       linkedAt = OptionalLong.empty();
     }
     repliedAt = notBefore;
     boolean mayBeLongUp =
-        startedAfter == EngineTime.NEVER || now - startedAfter >= NodeInfo.SETTLED_MILLIS;
-    return reply.withDurations(linkDownSeconds(reply, now), reply.isLongUp() && mayBeLongUp);
+        startedAfter == EngineTime.NEVER || now - startedAfter >= NodeFacts.SETTLED_MILLIS;
+    return reply.withDurations(
+        linkDownSeconds(reply, now), reply.server().isSettled() && mayBeLongUp);
   }
 
   private long linkDownSeconds(NodeInfo reply, long now) {
-    long reported = reply.linkDownSeconds();
-    if (reply.linkUp().isEmpty() || reported == -1 || repliedAt == EngineTime.NEVER) {
+    long reported = reply.upstream().link().downSeconds();
+    if (reply.upstream().link().up().isEmpty() || reported == -1 || repliedAt == EngineTime.NEVER) {
       linkedAt = OptionalLong.empty();
-    } else if (reply.linkUp().get()) {
+    } else if (reply.upstream().link().up().get()) {
       // A forecast replays a link that was up earlier, with the time for which it has been down.
       linkedAt = reported == 0 ? OptionalLong.of(repliedAt) : OptionalLong.empty();
     } else if (linkedAt.isPresent()) {

@@ -1,9 +1,9 @@
 package io.sentinelha.core.engine.model;
 
 import io.sentinelha.core.engine.CopyState;
+import io.sentinelha.core.engine.EngineTime;
 import io.sentinelha.core.engine.NodeData;
 import io.sentinelha.core.engine.SavedCopy;
-import io.sentinelha.core.engine.context.EngineTime;
 
 /** What this supervisor knows of one node's copy. {@link GroupCopies} changes the state. */
 public final class NodeCopy {

@@ -1,6 +1,6 @@
 package io.sentinelha.core.engine.model;
 
-import io.sentinelha.core.engine.context.EngineTime;
+import io.sentinelha.core.engine.EngineTime;
 
 /**
  * This supervisor's failure detection state for one node. Each time may be {@link

@@ -1,9 +1,10 @@
 package io.sentinelha.core.engine.model;
 
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.EngineTime;
+import io.sentinelha.core.engine.LastInfo;
 import io.sentinelha.core.engine.LinkView;
 import io.sentinelha.core.engine.NodeData;
-import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.quorum.view.Rank;
 import io.sentinelha.quorum.view.Report;
 

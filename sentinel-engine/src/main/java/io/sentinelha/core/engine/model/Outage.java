@@ -1,6 +1,6 @@
 package io.sentinelha.core.engine.model;
 
-import io.sentinelha.core.engine.context.EngineTime;
+import io.sentinelha.core.engine.EngineTime;
 
 /**
  * One outage of a master, from when this supervisor marks it as down until it is up or replaced. It

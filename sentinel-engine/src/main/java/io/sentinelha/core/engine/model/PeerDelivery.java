@@ -1,7 +1,7 @@
 package io.sentinelha.core.engine.model;
 
+import io.sentinelha.core.engine.EngineTime;
 import io.sentinelha.core.engine.context.EngineContext;
-import io.sentinelha.core.engine.context.EngineTime;
 
 /** Delivers the latest pause or list of removals to one Sentinel HA peer, once per connection. */
 public final class PeerDelivery {

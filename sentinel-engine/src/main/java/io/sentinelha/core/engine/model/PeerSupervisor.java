@@ -2,10 +2,10 @@ package io.sentinelha.core.engine.model;
 
 import io.sentinelha.core.engine.Effect.Audience;
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.EngineTime;
 import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.engine.context.EngineContext;
-import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.context.TimerQueue.Schedulable;
 import java.util.LinkedHashSet;
 import java.util.Map;

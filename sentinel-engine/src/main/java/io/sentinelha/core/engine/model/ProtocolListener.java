@@ -2,6 +2,7 @@ package io.sentinelha.core.engine.model;
 
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.LastInfo;
 import io.sentinelha.core.engine.NodeInfo;
 
 /**

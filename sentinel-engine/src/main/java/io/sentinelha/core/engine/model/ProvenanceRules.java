@@ -2,6 +2,7 @@ package io.sentinelha.core.engine.model;
 
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.KeyStats;
+import io.sentinelha.core.engine.LastInfo;
 import io.sentinelha.core.engine.NodeData;
 import io.sentinelha.core.engine.model.Provenance.Evidence;
 import java.util.Map;
@@ -78,7 +79,7 @@ record ProvenanceRules(DataNode master, Map<Endpoint, DataNode> replicas) {
     LastInfo info = node.info();
     // A link that breaks does not bring an unrelated replica into the group.
     // ProvenanceRulesTest.anUnrelatedReplicaStaysUnrelatedWhileItsLinkIsDown
-    if (info.isReplica() && !info.replicationUp() && !node.provenance().isUnrelated()) {
+    if (info.isReplica() && !info.status().isUp() && !node.provenance().isUnrelated()) {
       return false;
     }
     Stream<Endpoint> linked =

@@ -1,11 +1,11 @@
 package io.sentinelha.core.engine.model;
 
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.EngineTime;
 import io.sentinelha.core.engine.Removal;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.context.EngineContext;
-import io.sentinelha.core.engine.context.EngineTime;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

@@ -2,11 +2,12 @@ package io.sentinelha.core.engine.model;
 
 import io.sentinelha.core.engine.DataOrder;
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.EngineTime;
 import io.sentinelha.core.engine.KeyStats;
+import io.sentinelha.core.engine.LastInfo;
 import io.sentinelha.core.engine.NodeData;
-import io.sentinelha.core.engine.NodeInfo;
+import io.sentinelha.core.engine.NodeFacts;
 import io.sentinelha.core.engine.Timings;
-import io.sentinelha.core.engine.context.EngineTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -87,7 +88,7 @@ public final class RestartTracker {
       servingSince = EngineTime.NEVER;
     } else if (servingSince == EngineTime.NEVER) {
       servingSince = info.data().hasKeys() || changes > 0 ? now : EngineTime.NEVER;
-    } else if (now - servingSince >= NodeInfo.SETTLED_MILLIS) {
+    } else if (now - servingSince >= NodeFacts.SETTLED_MILLIS) {
       reset();
     }
   }

@@ -1,7 +1,7 @@
 package io.sentinelha.core.engine.model;
 
+import io.sentinelha.core.engine.EngineTime;
 import io.sentinelha.core.engine.Timings;
-import io.sentinelha.core.engine.context.EngineTime;
 
 /**
  * Exponential backoff for commands that correct a node's role. Each one disconnects the node's

@@ -1,6 +1,7 @@
 package io.sentinelha.core.engine.model;
 
 import io.sentinelha.core.engine.KeyStats;
+import io.sentinelha.core.engine.LastInfo;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.SkipMemory;
 import java.util.ArrayList;
@@ -55,7 +56,7 @@ public final class SkipCounter {
    */
   void reported(NodeInfo reply, LastInfo before, boolean leads, boolean isLossless) {
     KeyStats stats = reply.keyStats();
-    boolean isNewProcess = !reply.runId().orElse(before.runId()).equals(before.runId());
+    boolean isNewProcess = !reply.isFrom(before.runId());
     if (isNewProcess || (!isLossless && wasReset(stats))) {
       inherited = before.runId().isEmpty() ? stats.unexpectedErrors() : 0;
       causes = List.of();
@@ -74,7 +75,7 @@ public final class SkipCounter {
     }
     count = stats.unexpectedErrors();
     backlogStart = stats.backlogStart();
-    if (count > explained && reply.linkDownSeconds() < 0) {
+    if (count > explained && reply.upstream().link().downSeconds() < 0) {
       add(SkipMemory.FILE); // It has had no master.
       explained = count;
     }
@@ -120,7 +121,7 @@ public final class SkipCounter {
     // Only a full sync starts a backlog beyond the position, or at it if there was one before.
     OptionalLong start = reply.keyStats().backlogStart();
     long position = before.offset() + (before.wasNeverSynced() ? 1 : 0);
-    return (hasOtherHistory && reply.linkUp().orElse(false) && !before.isLinked())
+    return (hasOtherHistory && reply.upstream().link().isUp() && !before.isLinked())
         || (!start.equals(backlogStart) && start.orElse(0) > position);
   }
 

@@ -1,6 +1,6 @@
 package io.sentinelha.core.engine.model;
 
-import io.sentinelha.core.engine.context.EngineTime;
+import io.sentinelha.core.engine.EngineTime;
 import java.util.Optional;
 
 /** The CLIENT PAUSE of a node whose writes would be discarded. */

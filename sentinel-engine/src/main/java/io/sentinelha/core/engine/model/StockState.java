@@ -2,9 +2,9 @@ package io.sentinelha.core.engine.model;
 
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.EngineTime;
 import io.sentinelha.core.engine.GroupSummary;
 import io.sentinelha.core.engine.StockMemory;
-import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.quorum.Epoch;
 import io.sentinelha.quorum.history.ReplicationPosition;
 import java.util.LinkedHashMap;

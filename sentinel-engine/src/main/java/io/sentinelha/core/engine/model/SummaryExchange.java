@@ -1,7 +1,7 @@
 package io.sentinelha.core.engine.model;
 
+import io.sentinelha.core.engine.EngineTime;
 import io.sentinelha.core.engine.GroupSummary;
-import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.quorum.Epoch;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,11 +2,12 @@ package io.sentinelha.core.engine.model;
 
 import io.sentinelha.core.engine.CopyState;
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.EngineTime;
+import io.sentinelha.core.engine.LastInfo;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.SavedCopy;
 import io.sentinelha.core.engine.context.EngineContext;
-import io.sentinelha.core.engine.context.EngineTime;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -129,7 +130,7 @@ public final class Topology {
       return false;
     }
     return root.info().isReplica()
-        ? root.info().replicationUp() && upstream(root).isEmpty()
+        ? root.info().status().isUp() && upstream(root).isEmpty()
         : root == node || root.isReachable();
   }
 
@@ -142,7 +143,7 @@ public final class Topology {
     return info.replicatesFrom()
         .flatMap(at -> at.equals(master.address) ? Optional.of(master) : replica(at))
         .filter(other -> other != node)
-        .or(() -> info.replicationUp() ? masterWithIdOf(node) : Optional.empty());
+        .or(() -> info.status().isUp() ? masterWithIdOf(node) : Optional.empty());
   }
 
   private Optional<DataNode> masterWithIdOf(DataNode node) {
@@ -261,11 +262,11 @@ public final class Topology {
     LastInfo before = node.info();
     // A promoted node no longer reports its link, so its copy would pass for the lost data.
     // OnlyCopyTest.aPromotedCopyOfAnEmptiedMasterDoesNotEraseTheOnlyCopy
-    boolean isPromoted = before.isReplica() && reply.role().equals(Optional.of(Role.PRIMARY));
+    boolean isPromoted = before.isReplica() && reply.isMaster();
     if (isPromoted && provenance().mayHaveCopiedMaster(node)) {
       master.restartTracker.dismiss(node.address);
     }
-    boolean leads = node == master && reply.role().equals(Optional.of(Role.PRIMARY));
+    boolean leads = node == master && reply.isMaster();
     node.skips.reported(reply, before, leads, group.settings.isLossless());
     LastInfo info =
         before.updatedBy(
@@ -280,12 +281,12 @@ public final class Topology {
     node.apply(info, reply);
     ProvenanceRules provenance = provenance();
     provenance.reported(node, before);
-    boolean lostMaster = before.replicationUp() && !info.replicationUp() && node.followsMaster();
+    boolean lostMaster = before.status().isUp() && !info.status().isUp() && node.followsMaster();
     if (lostMaster || (info.masterLostWrites() && !before.masterLostWrites())) {
       master.scheduleInfo(); // The master may have been demoted, or restarted with less data.
     }
     if (node == master) {
-      node.restartTracker.masterReported(info, reply.changes(), now);
+      node.restartTracker.masterReported(info, reply.keyspace().changes(), now);
       if (node.feed.filter(feed -> feed.isUp()).isPresent()) {
         node.restartTracker.reset(); // A standby's head has copied the source since its start.
       }
@@ -298,7 +299,7 @@ public final class Topology {
     // LateCopyTest.aDemotedNodeProvesNoLoss
     boolean isDemoted = !before.isReplica() && before.runId().equals(info.runId());
     if ((isDemoted && info.isReplica() && node.followsMaster())
-        || (info.replicationUp() && node.data().hasIdOf(master.data()))) {
+        || (info.status().isUp() && node.data().hasIdOf(master.data()))) {
 
       master.restartTracker.dismiss(node.address);
     }

@@ -1,7 +1,8 @@
 package io.sentinelha.core.engine.model;
 
+import io.sentinelha.core.engine.EngineTime;
 import io.sentinelha.core.engine.History;
-import io.sentinelha.core.engine.context.EngineTime;
+import io.sentinelha.core.engine.LastInfo;
 import java.util.Optional;
 
 /**

@@ -1,6 +1,7 @@
 package io.sentinelha.core.engine.model;
 
-import io.sentinelha.core.engine.context.EngineTime;
+import io.sentinelha.core.engine.EngineTime;
+import io.sentinelha.core.engine.LastInfo;
 
 /**
  * When a replica last applied a write from its master, inferred from successive INFO replies. Both
@@ -26,7 +27,7 @@ public record WriteProgress(
     boolean wrote =
         counter > changes + expired
             && info.offset() > before.offset()
-            && before.replicationUp()
+            && before.status().isUp()
             && before.replicatesFrom().equals(info.replicatesFrom());
     long sampled = Math.max(sampledAfter, askedAt);
     long moved = info.offset() == before.offset() ? movedBy : info.receivedAt();

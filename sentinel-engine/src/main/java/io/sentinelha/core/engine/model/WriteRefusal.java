@@ -1,9 +1,10 @@
 package io.sentinelha.core.engine.model;
 
+import io.sentinelha.core.engine.EngineTime;
 import io.sentinelha.core.engine.Guard;
+import io.sentinelha.core.engine.LastInfo;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.Timings;
-import io.sentinelha.core.engine.context.EngineTime;
 
 /**
  * Tracks since when a guarded master has refused writes. Each time may be {@link EngineTime#NEVER}.
@@ -23,8 +24,8 @@ public record WriteRefusal(long since, long isolatedSince, boolean wasUnguarded)
 
   /** Applies the master's INFO reply. */
   public WriteRefusal updatedBy(LastInfo master) {
-    if (master.goodReplicas() != 0) {
-      return master.goodReplicas() < 0 ? UNGUARDED : NONE;
+    if (master.replicas().good() != 0) {
+      return master.replicas().good() < 0 ? UNGUARDED : NONE;
     }
     return wasUnguarded || isActive()
         ? this

@@ -10,7 +10,7 @@ public final class ZoneLookup {
 
   /** Empty if the zone is not known. */
   public static String of(MonitoredMaster master, DataNode node) {
-    return of(master, node.address, node.info().zone());
+    return of(master, node.address, node.info().server().zone());
   }
 
   /** Empty if the zone is not known. */

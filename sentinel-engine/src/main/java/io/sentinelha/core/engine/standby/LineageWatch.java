@@ -1,8 +1,8 @@
 package io.sentinelha.core.engine.standby;
 
+import io.sentinelha.core.engine.EngineTime;
 import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.context.EngineContext;
-import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.quorum.standby.ReceivedLog;

@@ -1,14 +1,13 @@
 package io.sentinelha.core.engine.standby;
 
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.EngineTime;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.NodeData;
 import io.sentinelha.core.engine.NodeInfo;
-import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.StandbyView;
 import io.sentinelha.core.engine.context.EngineContext;
-import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.ModeState;
 import io.sentinelha.core.engine.model.MonitoredMaster;
@@ -27,19 +26,21 @@ public record LinkWatch(EngineContext ctx, MonitoredMaster master) {
    */
   public NodeInfo translate(DataNode node, NodeInfo info) {
     new CopyWatch(ctx, master).nodeReported(info);
-    if (info.role().equals(Optional.of(Role.REPLICA))) {
-      info.primary().ifPresent(this::recognizeLink);
+    if (info.isReplica()) {
+      info.upstream().link().master().ifPresent(this::recognizeLink);
     }
     boolean followsLink =
-        info.role().equals(Optional.of(Role.REPLICA))
-            && info.primary().isPresent()
-            && info.primary().equals(master.settings().standbyLink());
+        info.isReplica()
+            && info.upstream().link().master().isPresent()
+            && info.upstream().link().master().equals(master.settings().standbyLink());
     if (!followsLink) {
       node.feed = Optional.empty();
       return info;
     }
-    boolean isUp = info.linkUp().orElse(false);
-    node.feed = Optional.of(new StandbyView.Feed(isUp, info.isSyncing(), info.linkDownSeconds()));
+    boolean isUp = info.upstream().link().isUp();
+    node.feed =
+        Optional.of(
+            new StandbyView.Feed(isUp, info.isSyncing(), info.upstream().link().downSeconds()));
     if (node == master.node()) {
       headReported(info, isUp);
     }

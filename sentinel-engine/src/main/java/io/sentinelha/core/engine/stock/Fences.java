@@ -1,10 +1,10 @@
 package io.sentinelha.core.engine.stock;
 
+import io.sentinelha.core.engine.EngineTime;
 import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.Guard;
 import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.context.EngineContext;
-import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.failover.DemotedMaster;
 import io.sentinelha.core.engine.failover.PreparedTarget;
 import io.sentinelha.core.engine.failover.RoleCommands;
@@ -60,7 +60,7 @@ record Fences(EngineContext ctx, MonitoredMaster master) {
   /** REPLICAOF would end a bundled replica's refusal, which protects its data. */
   private boolean needsFence(DataNode node) {
     return node == master.node()
-        || !(node.info().masterLostWrites() || node.info().refusesEmptyMaster());
+        || !(node.info().masterLostWrites() || node.info().upstream().link().refusesEmptyMaster());
   }
 
   /**

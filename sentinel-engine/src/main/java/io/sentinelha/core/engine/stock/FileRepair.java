@@ -1,12 +1,12 @@
 package io.sentinelha.core.engine.stock;
 
+import io.sentinelha.core.engine.EngineTime;
 import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.FileSettings;
 import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.StockView;
 import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.engine.context.EngineContext;
-import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.quorum.stock.Decision;

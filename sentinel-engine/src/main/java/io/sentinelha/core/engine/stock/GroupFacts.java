@@ -1,9 +1,9 @@
 package io.sentinelha.core.engine.stock;
 
 import io.sentinelha.core.engine.AofState;
+import io.sentinelha.core.engine.EngineTime;
 import io.sentinelha.core.engine.StockMemory;
 import io.sentinelha.core.engine.context.EngineContext;
-import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.failover.Assessor;
 import io.sentinelha.core.engine.failover.ReplicaSelection;
 import io.sentinelha.core.engine.failover.ZoneRules;

@@ -1,10 +1,10 @@
 package io.sentinelha.core.engine.stock;
 
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.EngineTime;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.context.EngineContext;
-import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.StockState;
@@ -41,10 +41,10 @@ record InSyncReplicas(EngineContext ctx, MonitoredMaster master) {
   static final long REFUSAL_MILLIS = 60_000;
 
   void masterReported(NodeInfo info) {
-    List<Endpoint> acknowledging = new ArrayList<>(info.replicas());
+    List<Endpoint> acknowledging = new ArrayList<>(info.replication().attached().all());
     // One entry for each connection, so that a silent one does not hide its successor.
-    info.synchronizing().forEach(acknowledging::remove);
-    info.silent().forEach(acknowledging::remove);
+    info.replication().attached().synchronizing().forEach(acknowledging::remove);
+    info.replication().attached().silent().forEach(acknowledging::remove);
     acknowledging.replaceAll(master.topology::canonicalAddress);
     StockState state = master.stock;
     Stream.of(state.absentSince, state.sharedSince, state.joinTargets)

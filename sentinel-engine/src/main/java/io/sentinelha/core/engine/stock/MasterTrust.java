@@ -2,12 +2,12 @@ package io.sentinelha.core.engine.stock;
 
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.GroupSummary;
+import io.sentinelha.core.engine.LastInfo;
 import io.sentinelha.core.engine.StockMemory;
 import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.failover.Fencing;
 import io.sentinelha.core.engine.model.DataNode;
-import io.sentinelha.core.engine.model.LastInfo;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.PeerState;
 import io.sentinelha.quorum.Epoch;
@@ -93,7 +93,8 @@ record MasterTrust(EngineContext ctx, MonitoredMaster master) {
     LastInfo info = master.node().info();
     int following =
         Math.max(
-            info.synchronizing().size(), info.goodReplicas() == 0 ? 0 : info.attached().size());
+            info.replicas().synchronizing().size(),
+            info.replicas().good() == 0 ? 0 : info.attached().size());
     return Vouching.isEvident(following, new ReplicaSets(ctx, master).known());
   }
 

@@ -1,6 +1,7 @@
 package io.sentinelha.core.engine.stock;
 
 import io.sentinelha.core.engine.EventName;
+import io.sentinelha.core.engine.LastInfo;
 import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.failover.Candidacy;
@@ -9,7 +10,6 @@ import io.sentinelha.core.engine.failover.FailoverAbort;
 import io.sentinelha.core.engine.failover.MasterReelection;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover.FencingServers;
-import io.sentinelha.core.engine.model.LastInfo;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.RetryBackoff;
 import io.sentinelha.core.engine.model.ServerFence;
@@ -103,7 +103,7 @@ record Reelection(EngineContext ctx, MonitoredMaster master) {
   private void doubtMaster() {
     LastInfo info = master.node().info();
     Fences fences = new Fences(ctx, master);
-    boolean confirmsWrites = !info.attached().isEmpty() && info.goodReplicas() != 0;
+    boolean confirmsWrites = !info.attached().isEmpty() && info.replicas().good() != 0;
     if (!new PeerReports(master).mayBeCertain()
         && !new MasterTrust(ctx, master).willBeEvident()
         && (!confirmsWrites

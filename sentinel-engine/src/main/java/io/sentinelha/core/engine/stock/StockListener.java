@@ -3,13 +3,13 @@ package io.sentinelha.core.engine.stock;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.EventName;
+import io.sentinelha.core.engine.LastInfo;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.failover.FailoverAbort;
 import io.sentinelha.core.engine.failover.Fencing;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover;
-import io.sentinelha.core.engine.model.LastInfo;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.PeerSupervisor;
 import io.sentinelha.core.engine.model.ProtocolListener;
@@ -20,7 +20,8 @@ public record StockListener(EngineContext ctx, MonitoredMaster master) implement
 
   @Override
   public void infoApplied(DataNode node, NodeInfo info, LastInfo before) {
-    master.stock.hasReplicaList |= node == master.node() && !info.replicas().isEmpty();
+    master.stock.hasReplicaList |=
+        node == master.node() && !info.replication().attached().all().isEmpty();
     if (!node.info().isLoading()) {
       node.fence.reported(node.isFenced(), !node.info().isReplica(), master.stock.tick());
     }

@@ -1,9 +1,9 @@
 package io.sentinelha.core.engine.stock;
 
-import io.sentinelha.core.engine.context.EngineTime;
+import io.sentinelha.core.engine.EngineTime;
+import io.sentinelha.core.engine.LastInfo;
 import io.sentinelha.core.engine.failover.Fencing;
 import io.sentinelha.core.engine.model.DataNode;
-import io.sentinelha.core.engine.model.LastInfo;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.quorum.stock.WitnessRule;
 import io.sentinelha.quorum.stock.WitnessRule.Link;
@@ -64,7 +64,7 @@ record Witnesses(MonitoredMaster master) {
     if (info.isReplica() || info.isLoading() || node.data().history().isEmpty()) {
       return;
     }
-    if (wasPromoted || info.attached().size() > info.synchronizing().size()) {
+    if (wasPromoted || info.attached().size() > info.replicas().synchronizing().size()) {
       node.witness.leads();
     }
     if (node.witness.hasCaughtUp()) {

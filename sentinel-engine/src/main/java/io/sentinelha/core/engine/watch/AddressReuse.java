@@ -44,7 +44,7 @@ public record AddressReuse(EngineContext ctx, MasterRegistry registry, Monitored
     if (!HostName.isName(node.address.host())) {
       return true;
     }
-    String runId = reply.runId().orElse("");
+    String runId = reply.runId();
     node.occupant = new Occupant(runId, judge(node, runId, reply));
     if (node.occupant.isForeign()) {
       node.link.closeAll(); // The next connection looks the name up again.
@@ -112,7 +112,9 @@ public record AddressReuse(EngineContext ctx, MasterRegistry registry, Monitored
   /** The group's own servers restart in the roles that their files have. */
   private boolean hasKnownRole(DataNode node, NodeInfo reply) {
     return reply
-        .primary()
+        .upstream()
+        .link()
+        .master()
         .map(master.topology::canonicalAddress)
         .map(followed -> node != master.node() && followed.equals(master.node().address))
         .orElse(node == master.node());
@@ -150,12 +152,15 @@ public record AddressReuse(EngineContext ctx, MasterRegistry registry, Monitored
   }
 
   private static List<Endpoint> linkedTo(NodeInfo reply) {
-    return Stream.concat(reply.replicas().stream(), reply.primary().stream()).toList();
+    return Stream.concat(
+            reply.replication().attached().all().stream(),
+            reply.upstream().link().master().stream())
+        .toList();
   }
 
   /** A replica that has not reached its master cannot show the group's history yet. */
   private boolean mayBeRelated(DataNode node, NodeInfo reply) {
-    return (reply.primary().isPresent() && !reply.linkUp().orElse(false))
+    return (reply.upstream().link().master().isPresent() && !reply.upstream().link().isUp())
         || sharesHistory(node, reply);
   }
 

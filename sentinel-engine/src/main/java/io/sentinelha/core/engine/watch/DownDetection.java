@@ -1,13 +1,13 @@
 package io.sentinelha.core.engine.watch;
 
 import io.sentinelha.core.engine.Account.Cause;
+import io.sentinelha.core.engine.EngineTime;
 import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.engine.context.EngineContext;
-import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.context.EventLoopLag;
 import io.sentinelha.core.engine.failover.IsolatedMaster;
 import io.sentinelha.core.engine.model.DataNode;
@@ -150,7 +150,7 @@ public record DownDetection(EngineContext ctx, MonitoredMaster master) {
     // Adopting a node closes its connections, which must not bring the master up again.
     boolean isCertain =
         node.role.wasMaster
-            || (node.info().replicationUp()
+            || (node.info().status().isUp()
                 && (node.isDown() || master.followedNode().isPresent()));
     long wait =
         isCertain && master.topology.importer().isEmpty()
@@ -174,7 +174,7 @@ public record DownDetection(EngineContext ctx, MonitoredMaster master) {
       boolean reachable = !replica.isDown() && replica.link.view().connected();
 
       if (reachable && replica.isReplicaOfMaster()) {
-        if (!replica.info().refusesEmptyMaster()) {
+        if (!replica.info().upstream().link().refusesEmptyMaster()) {
           return false;
         }
         refused = true;
@@ -182,7 +182,8 @@ public record DownDetection(EngineContext ctx, MonitoredMaster master) {
     }
     // A replica that was unreachable may still report an old refusal.
     return refused
-        && !(master.node().info().isSettled() && master.node().info().keys().orElse(0) > 0);
+        && !(master.node().info().server().isSettled()
+            && master.node().info().keys().orElse(0) > 0);
   }
 
   private boolean restartTakesTooLong(DataNode node, PrimarySettings settings) {

@@ -47,7 +47,7 @@ public record FullSyncDelay(EngineContext ctx, MonitoredMaster master) {
 
   void infoReceived(DataNode node, NodeInfo info) {
     if (node == master.node()
-        && !info.synchronizing().isEmpty()
+        && !info.replication().attached().synchronizing().isEmpty()
         && isBeingReplacedForItsData()
         && node.link.canSend(1)) {
       node.send(new LinkRequest.DisconnectReplicas());
@@ -77,7 +77,7 @@ public record FullSyncDelay(EngineContext ctx, MonitoredMaster master) {
     // The user in Redis Sentinel's manual may not read settings, and each refusal is logged.
     boolean mayRead =
         master.settings().auth().user().isEmpty() || master.settings().enforcedGuard().isOn();
-    if (mayRead && info.hasConfigFile() && !info.keyStats().isAppendOnly()) {
+    if (mayRead && info.server().hasConfigFile() && !info.keyStats().isAppendOnly()) {
       node.send(new LinkRequest.ReadConfig(SyncDelaySettings.PATTERN));
     }
   }

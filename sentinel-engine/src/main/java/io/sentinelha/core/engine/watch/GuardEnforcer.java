@@ -1,5 +1,6 @@
 package io.sentinelha.core.engine.watch;
 
+import io.sentinelha.core.engine.EngineTime;
 import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.Guard;
 import io.sentinelha.core.engine.LinkRequest;
@@ -7,7 +8,6 @@ import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.engine.context.EngineContext;
-import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import java.util.List;
@@ -87,17 +87,18 @@ public record GuardEnforcer(EngineContext ctx, MonitoredMaster master) {
     DataNode node = master.node();
     Guard guard = master.settings().enforcedGuard();
     master.guard().refusal = master.guard().refusal.updatedBy(node.info());
-    if (guard.isOn() && node.info().goodReplicas() < 0) {
+    if (guard.isOn() && node.info().replicas().good() < 0) {
       return;
     }
     boolean unsatisfied =
         guard.isOn()
             && !master.mode.followsSource()
-            && node.info().goodReplicas() < guard.minReplicas();
+            && node.info().replicas().good() < guard.minReplicas();
     if (unsatisfied != master.guard().isUnsatisfied) {
       master.guard().isUnsatisfied = unsatisfied;
       EventName event = unsatisfied ? EventName.GUARD_UNSATISFIED : EventName.GUARD_SATISFIED;
-      String figures = " good-replicas " + node.info().goodReplicas() + "/" + guard.minReplicas();
+      String figures =
+          " good-replicas " + node.info().replicas().good() + "/" + guard.minReplicas();
       master.events.publish(event, figures);
     }
   }

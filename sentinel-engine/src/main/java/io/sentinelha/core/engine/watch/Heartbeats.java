@@ -1,12 +1,12 @@
 package io.sentinelha.core.engine.watch;
 
+import io.sentinelha.core.engine.EngineTime;
 import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.engine.context.EngineContext;
-import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.MonitorLink;
@@ -159,7 +159,7 @@ public record Heartbeats(EngineContext ctx, NodeIndex nodes) {
             || !master.isIdle()
             || node.info().linkDownMillis() != 0
             || master.protocolListeners().stream().anyMatch(listener -> listener.awaitsInfo(node))
-            || (node.info().receivedAt() != EngineTime.NEVER && !node.info().replicationUp())
+            || (node.info().receivedAt() != EngineTime.NEVER && !node.info().status().isUp())
             || node.role.reported == Role.PRIMARY;
     return urgent ? Math.min(usual, Timings.WATCH_POLL) : usual;
   }

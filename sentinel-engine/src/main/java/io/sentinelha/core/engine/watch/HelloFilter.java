@@ -1,6 +1,7 @@
 package io.sentinelha.core.engine.watch;
 
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.EngineTime;
 import io.sentinelha.core.engine.HelloMessage;
 import io.sentinelha.core.engine.HostName;
 import io.sentinelha.core.engine.IgnoredHello;
@@ -8,7 +9,6 @@ import io.sentinelha.core.engine.IgnoredHello.Reason;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.engine.context.EngineContext;
-import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import java.util.Optional;

@@ -1,18 +1,18 @@
 package io.sentinelha.core.engine.watch;
 
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.EngineTime;
 import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.HostName;
+import io.sentinelha.core.engine.LastInfo;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.context.EngineContext;
-import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.failover.CopyTracker;
 import io.sentinelha.core.engine.failover.RemovalTracker;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.GroupSkips;
-import io.sentinelha.core.engine.model.LastInfo;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.standby.LinkWatch;
 import java.util.List;
@@ -36,7 +36,7 @@ public record InfoReplyHandler(EngineContext ctx, MonitoredMaster master) {
     master.topology.applyInfo(node, info, ctx.now);
     new GroupSkips(master).reported(node, before);
 
-    info.role().ifPresent(role -> updateRole(node, role));
+    info.replication().role().ifPresent(role -> updateRole(node, role));
     master.protocolListeners().forEach(listener -> listener.infoApplied(node, info, before));
     master.observer.infoReceived(node);
     if (node == master.node()) {
@@ -57,8 +57,8 @@ public record InfoReplyHandler(EngineContext ctx, MonitoredMaster master) {
   private void discoverReplicas(NodeInfo info) {
     Map<Endpoint, Endpoint> places = new DuplicateNodes(ctx, master).byResolvedAddress();
     new DuplicateNodes(ctx, master).removeByAddress(places);
-    if (info.role().equals(Optional.of(Role.PRIMARY))) {
-      new RemovalTracker(ctx, master).masterLists(info.replicas());
+    if (info.isMaster()) {
+      new RemovalTracker(ctx, master).masterLists(info.replication().attached().all());
     }
     Endpoint own = ctx.names.resolve(master.node().address);
     for (DataNode saved : List.copyOf(master.replicas())) {
@@ -67,7 +67,7 @@ public record InfoReplyHandler(EngineContext ctx, MonitoredMaster master) {
         master.removeReplica(saved);
       }
     }
-    for (Endpoint listed : info.replicas()) {
+    for (Endpoint listed : info.replication().attached().all()) {
       if (listed.isSidecarOf(own)) {
         continue;
       }

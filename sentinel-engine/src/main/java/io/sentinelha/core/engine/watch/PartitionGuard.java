@@ -1,5 +1,6 @@
 package io.sentinelha.core.engine.watch;
 
+import io.sentinelha.core.engine.EngineTime;
 import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.LinkRequest;
 import io.sentinelha.core.engine.NodeInfo;
@@ -9,7 +10,6 @@ import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.engine.WriteSafety;
 import io.sentinelha.core.engine.context.EngineContext;
-import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MonitorLink;
 import io.sentinelha.core.engine.model.MonitoredMaster;
@@ -45,8 +45,8 @@ public record PartitionGuard(EngineContext ctx, MonitoredMaster master) {
   void infoReceived(DataNode node, NodeInfo info) {
     if (node == master.node()) {
       master.guard().hasLiveReplica =
-          info.replicas().stream()
-              .filter(listed -> !info.silent().contains(listed))
+          info.replication().attached().all().stream()
+              .filter(listed -> !info.replication().attached().silent().contains(listed))
               .anyMatch(
                   listed -> master.replica(master.topology.canonicalAddress(listed)).isPresent());
       master.guard().hasHadReplica |= master.guard().hasLiveReplica;
@@ -56,7 +56,7 @@ public record PartitionGuard(EngineContext ctx, MonitoredMaster master) {
     } else {
       master.guard().hasHadReplica |= node.info().isLinked() && node.followsMaster();
     }
-    boolean hasGuard = info.goodReplicas().isPresent();
+    boolean hasGuard = info.replication().attached().good() >= 0;
     if (!hasGuard) {
       observe(node, false);
     }

@@ -1,6 +1,6 @@
 package io.sentinelha.core.engine.watch;
 
-import io.sentinelha.core.engine.context.EngineTime;
+import io.sentinelha.core.engine.EngineTime;
 
 /**
  * Chooses when to announce a new master to redis-sentinels. They reconnect once a second, counted

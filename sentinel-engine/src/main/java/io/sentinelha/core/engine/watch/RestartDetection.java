@@ -1,11 +1,11 @@
 package io.sentinelha.core.engine.watch;
 
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.EngineTime;
 import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.NodeData;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.context.EngineContext;
-import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import java.util.LinkedHashMap;
@@ -15,12 +15,12 @@ import java.util.Map;
 record RestartDetection(EngineContext ctx, MonitoredMaster master) {
   void check(DataNode node, NodeInfo info) {
     String known = node.info().runId();
-    if (info.runId().orElse(known).equals(known)) {
+    if (info.isFrom(known)) {
       return;
     }
     // After this long in use, the master's new writes outweigh what it may have lost.
-    boolean isInUse = known.isEmpty() || info.keys().orElse(0) > 0 || info.changes() > 0;
-    boolean isSettled = info.isLongUp() && !info.isLoading() && isInUse;
+    boolean isInUse = known.isEmpty() || info.keys().orElse(0) > 0 || info.keyspace().changes() > 0;
+    boolean isSettled = info.server().isSettled() && !info.isLoading() && isInUse;
     boolean isSuccessor =
         node != master.node() && node == master.current() && !master.settings().isLossless();
     if ((node == master.node() || isSuccessor) && !isSettled) {
@@ -28,10 +28,8 @@ record RestartDetection(EngineContext ctx, MonitoredMaster master) {
       master.replicas().forEach(replica -> replicas.put(replica.address, replica.data()));
       // An INFO from its time as a replica says nothing: it may have been promoted since.
       NodeData had =
-          node.role.wasMaster || isSuccessor
-              ? node.data()
-              : node.copy.before(info.runId().orElseThrow());
-      node.restartTracker.begin(had, info.changes(), replicas);
+          node.role.wasMaster || isSuccessor ? node.data() : node.copy.before(info.runId());
+      node.restartTracker.begin(had, info.keyspace().changes(), replicas);
       if (isSuccessor) {
         node.restartTracker.restartedAsSuccessor();
       }

@@ -77,7 +77,8 @@ final class GroupDataTest {
   private List<Endpoint> withoutDoubt() {
     PrimaryView group = subject.master();
     return group.replicas().stream()
-        .filter(replica -> replica.infoAt() >= 0 && group.eligibilityOf(replica).doubt().isEmpty())
+        .filter(replica ->
+            replica.info().receivedAt() >= 0 && group.eligibilityOf(replica).doubt().isEmpty())
         .map(NodeView::address)
         .toList();
   }

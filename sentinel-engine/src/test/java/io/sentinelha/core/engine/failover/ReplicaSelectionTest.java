@@ -7,16 +7,20 @@ import io.sentinelha.core.engine.Account.Verdict.Judgement;
 import io.sentinelha.core.engine.ChannelKind;
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.EngineTime;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.KeyStats;
 import io.sentinelha.core.engine.NodeData;
+import io.sentinelha.core.engine.NodeFacts.Keyspace;
+import io.sentinelha.core.engine.NodeFacts.Link;
+import io.sentinelha.core.engine.NodeFacts.Sync;
+import io.sentinelha.core.engine.NodeFacts.Upstream;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.ZoneSettings;
 import io.sentinelha.core.engine.account.FailoverRecorder;
 import io.sentinelha.core.engine.context.EngineContext;
-import io.sentinelha.core.engine.context.EngineTime;
 import io.sentinelha.core.engine.machine.EngineFixture;
 import io.sentinelha.core.engine.machine.Protocols;
 import io.sentinelha.core.engine.model.DataNode;
@@ -118,42 +122,29 @@ final class ReplicaSelectionTest {
     }
 
     private NodeInfo info() {
-      return new NodeInfo(
-          Optional.of(runId),
-          "",
-          Optional.of(reportedRole),
-          List.of(),
-          linkDownMillis / 1_000,
-          follows,
-          Optional.of(false),
-          OptionalInt.of(priority),
-          OptionalLong.of(offset),
-          Optional.empty(),
-          false,
+      NodeInfo flags =
+          NodeInfo.parse(
+              "run_id:%s\nloading:%s\ncluster_enabled:%s"
+                  .formatted(runId, isLoading ? 1 : 0, isInCluster ? 1 : 0));
+      Optional<History> own =
           history.map(h ->
               h.id().equals(STREAM.id()) && h.offset() == 800 && offset > 1
                   ? new History(h.id(), "", offset, -1)
-                  : h),
-          OptionalInt.empty(),
-          "",
-          isIncomplete,
-          keepsMore,
-          isLoading,
-          isSyncing,
-          isInCluster,
-          keys,
-          false,
-          false,
-          0,
-          false,
-          Optional.empty(),
-          0,
-          false,
-          KeyStats.UNKNOWN,
-          List.of(),
-          Map.of(),
-          List.of(),
-          false);
+                  : h);
+      return flags.with(
+          flags.server(),
+          flags.replication().with(Optional.of(reportedRole), own),
+          new Upstream(
+              new Link(follows, Optional.of(false), linkDownMillis / 1_000, false, keepsMore),
+              Optional.empty(),
+              OptionalInt.of(priority),
+              OptionalLong.of(offset),
+              Optional.empty(),
+              false,
+              isIncomplete,
+              new Sync(isSyncing, 0, 0)),
+          new Keyspace(keys, Map.of(), Map.of(), 0, 0, KeyStats.UNKNOWN),
+          flags.lossless());
     }
   }
 

@@ -36,7 +36,11 @@ final class NodeClockTest {
   }
 
   private long downSeconds(String link, long notBefore, long now) {
-    return clock.correct(NodeInfo.parse(REPLICA_INFO + link), notBefore, now).linkDownSeconds();
+    return clock
+        .correct(NodeInfo.parse(REPLICA_INFO + link), notBefore, now)
+        .upstream()
+        .link()
+        .downSeconds();
   }
 
   @Test
@@ -59,10 +63,14 @@ final class NodeClockTest {
   @Test
   void aProcessIsNoOlderThanTheLastReplyOfItsPredecessor() {
     NodeInfo restarted = NodeInfo.parse("run_id:b\r\nuptime_in_seconds:3600");
-    assertThat(clock.correct(NodeInfo.parse("run_id:a\r\nuptime_in_seconds:3600"), 1, 1).isLongUp())
+    assertThat(
+            clock
+                .correct(NodeInfo.parse("run_id:a\r\nuptime_in_seconds:3600"), 1, 1)
+                .server()
+                .isSettled())
         .isTrue();
 
-    assertThat(clock.correct(restarted, 5_000, 5_000).isLongUp()).isFalse();
-    assertThat(clock.correct(restarted, 61_000, 61_000).isLongUp()).isTrue();
+    assertThat(clock.correct(restarted, 5_000, 5_000).server().isSettled()).isFalse();
+    assertThat(clock.correct(restarted, 61_000, 61_000).server().isSettled()).isTrue();
   }
 }

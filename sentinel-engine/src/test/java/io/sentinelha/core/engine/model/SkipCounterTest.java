@@ -3,6 +3,7 @@ package io.sentinelha.core.engine.model;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.LastInfo;
 import io.sentinelha.core.engine.NodeInfo;
 import java.util.List;
 import org.junit.jupiter.api.Test;

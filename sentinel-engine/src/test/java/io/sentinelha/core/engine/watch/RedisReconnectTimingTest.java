@@ -2,7 +2,7 @@ package io.sentinelha.core.engine.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.core.engine.context.EngineTime;
+import io.sentinelha.core.engine.EngineTime;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

@@ -1,4 +1,4 @@
-package io.sentinelha.core.engine.context;
+package io.sentinelha.core.engine;
 
 /**
  * Constants and helpers for the engine's clock, which counts monotonic, non-negative milliseconds.

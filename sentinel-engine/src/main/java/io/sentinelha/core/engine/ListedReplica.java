@@ -1,7 +1,5 @@
-package io.sentinelha.core.info;
+package io.sentinelha.core.engine;
 
-import io.sentinelha.core.engine.Endpoint;
-import io.sentinelha.core.engine.IpLiteral;
 import java.util.Optional;
 
 /**

@@ -1,9 +1,7 @@
-package io.sentinelha.core.engine.model;
+package io.sentinelha.core.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.core.engine.Endpoint;
-import io.sentinelha.core.engine.NodeInfo;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 

@@ -1,4 +1,4 @@
-package io.sentinelha.core.info;
+package io.sentinelha.core.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,7 +13,7 @@ final class NodeFactsTest {
   @Test
   void readsTheLinesThatRepeat() {
     NodeFacts facts =
-        NodeFacts.parse(
+        NodeInfo.parse(
             String.join(
                 "\r\n",
                 "# Replication",
@@ -32,7 +32,7 @@ final class NodeFactsTest {
     assertThat(facts.keyspace().keysIn(Optional.empty())).isEqualTo(12);
     assertThat(facts.keyspace().keysIn(Optional.of(12))).isEqualTo(7);
     assertThat(facts.keyspace().keysIn(Optional.of(1))).isZero();
-    assertThat(facts.memory().limit()).isZero();
+    assertThat(facts.memory().use().limit()).isZero();
   }
 
   @Test
@@ -50,12 +50,12 @@ final class NodeFactsTest {
   }
 
   private static NodeFacts factsOfMaster(EngineFixture engine) {
-    return NodeFacts.of(engine.view().primaries().values().iterator().next().node());
+    return engine.view().primaries().values().iterator().next().node().info();
   }
 
   @Test
   void aFieldThatIsAbsentIsNeitherOnNorOff() {
-    NodeFacts facts = NodeFacts.parse("");
+    NodeFacts facts = NodeInfo.NONE;
 
     assertThat(facts.isKnown()).isFalse();
     assertThat(facts.persistence().aof().isOn()).isFalse();
@@ -70,9 +70,9 @@ final class NodeFactsTest {
   @ValueSource(strings = {"", "-1", "many", "18446744073709551615"})
   void aMalformedNumberIsZero(String value) {
     NodeFacts facts =
-        NodeFacts.parse("maxmemory:%s\r\ndb%1$s:keys=%1$s\r\nslave0:%1$s".formatted(value));
+        NodeInfo.parse("maxmemory:%s\r\ndb%1$s:keys=%1$s\r\nslave0:%1$s".formatted(value));
 
-    assertThat(facts.memory().limit()).isZero();
+    assertThat(facts.memory().use().limit()).isZero();
     assertThat(facts.keyspace().keys()).isEmpty();
     assertThat(facts.replication().listed().get(0).address()).isEmpty();
   }
@@ -80,7 +80,7 @@ final class NodeFactsTest {
   @Test
   void theLinkOfAStandbyIsNoReplica() {
     NodeFacts facts =
-        NodeFacts.parse(
+        NodeInfo.parse(
             """
             connected_slaves:2
             slave0:ip=a,port=-1,state=online,offset=0,lag=0
