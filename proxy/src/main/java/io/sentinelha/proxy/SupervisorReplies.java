@@ -9,8 +9,8 @@ import io.sentinelha.proxy.routing.RuleAnswer.Kind;
 import io.sentinelha.proxy.routing.SupervisorReport;
 import io.sentinelha.quorum.standby.LinkBriefing;
 import io.sentinelha.quorum.standby.RoleReport;
-import io.sentinelha.quorum.standby.StandbyMarks;
 import io.sentinelha.quorum.standby.StandbyMemory;
+import io.sentinelha.quorum.standby.StandbyText;
 import io.sentinelha.quorum.stock.AliasedRule;
 import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
@@ -45,7 +45,7 @@ final class SupervisorReplies {
                     .orElseThrow(() -> new IllegalArgumentException("the role is malformed")))
             .orElse(RoleReport.NONE),
         find(reply, "marks")
-            .flatMap(marks -> StandbyMarks.parse(text(marks)))
+            .flatMap(marks -> StandbyText.parse(text(marks)))
             .orElse(StandbyMemory.NONE),
         find(reply, "hold-scope").filter(scope -> text(scope).equals("publishers")).isPresent(),
         find(reply, "prepare")

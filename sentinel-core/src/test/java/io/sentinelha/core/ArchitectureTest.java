@@ -313,17 +313,6 @@ final class ArchitectureTest {
   }
 
   @Test
-  void onlyCodecsKnowMarks() {
-    noClasses()
-        .that()
-        .haveNameNotMatching(".*\\.(StateFileJson|GroupSummary|StockMarks|SavedRole)(\\$.*)?")
-        .should()
-        .dependOnClassesThat()
-        .haveSimpleName("Marks")
-        .check(OURS);
-  }
-
-  @Test
   void linksAloneKnowLettuceAndFilesAndDiscoveryAloneAreJson() {
     noClasses()
         .that()
@@ -337,7 +326,6 @@ final class ArchitectureTest {
         .resideOutsideOfPackages(
             CORE + "config..",
             CORE + "history..",
-            CORE + "json..",
             CORE + "discovery..",
             CORE + "membership..",
             CORE + "recorder..",

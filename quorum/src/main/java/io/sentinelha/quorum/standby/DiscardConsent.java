@@ -19,16 +19,16 @@ public record DiscardConsent(long givenIn, String runId, Position shown) {
   public static final String REPORTED = "source-position";
 
   public DiscardConsent {
-    if (!canSave(givenIn, runId, shown)) {
+    if (!fits(givenIn, runId, shown)) {
       throw new IllegalArgumentException("not a position of a source: " + runId + " " + shown);
     }
   }
 
-  private static boolean canSave(long givenIn, String runId, Position shown) {
-    return StandbyMarks.canSave(givenIn)
-        && (runId.isEmpty() || StandbyMarks.canSave(runId))
-        && StandbyMarks.canSave(shown.history())
-        && StandbyMarks.canSave(shown.offset());
+  private static boolean fits(long givenIn, String runId, Position shown) {
+    return StandbyText.fits(givenIn)
+        && (runId.isEmpty() || StandbyText.fits(runId))
+        && StandbyText.fits(shown.history())
+        && StandbyText.fits(shown.offset());
   }
 
   /** To the source in a link's report; empty if the report has no position. */
@@ -36,7 +36,7 @@ public record DiscardConsent(long givenIn, String runId, Position shown) {
     String runId = SourceFacts.of(report).runId();
     return StandbyData.parse(report.getOrDefault(REPORTED, "")).stream()
         .flatMap(List::stream)
-        .filter(shown -> canSave(roleEpoch, runId, shown))
+        .filter(shown -> fits(roleEpoch, runId, shown))
         .findFirst()
         .map(shown -> new DiscardConsent(roleEpoch, runId, shown));
   }

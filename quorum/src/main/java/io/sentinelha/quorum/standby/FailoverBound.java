@@ -24,7 +24,7 @@ public record FailoverBound(OptionalLong floor, List<String> successors) {
   private static final int MAX_SUCCESSORS = 32;
 
   public FailoverBound {
-    successors = successors.stream().filter(StandbyMarks::canSave).distinct().toList();
+    successors = successors.stream().filter(StandbyText::fits).distinct().toList();
   }
 
   public static Map<String, String> report(Stream<String> runIds) {
@@ -36,7 +36,7 @@ public record FailoverBound(OptionalLong floor, List<String> successors) {
     long saved = floor.orElse(-1);
     return data.latest()
         .map(Position::offset)
-        .filter(latest -> data.ageMillis().isPresent() && StandbyMarks.canSave(latest))
+        .filter(latest -> data.ageMillis().isPresent() && StandbyText.fits(latest))
         .filter(latest -> saved < data.floor() || saved > latest)
         .map(latest -> new FailoverBound(OptionalLong.of(latest), successors))
         .orElse(this);

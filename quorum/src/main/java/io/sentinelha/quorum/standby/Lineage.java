@@ -36,7 +36,7 @@ public record Lineage(ForkLog forks, List<String> handovers) {
   }
 
   Lineage with(Fork fork, boolean isHandover) {
-    if (!StandbyMarks.canSave(fork)) {
+    if (!StandbyText.fits(fork)) {
       return this;
     }
     List<String> all = new ArrayList<>(handovers);
@@ -50,7 +50,7 @@ public record Lineage(ForkLog forks, List<String> handovers) {
   public SourceLineage withPublished(List<Map<String, String>> replies) {
     Stream<Lineage> published =
         replies.stream()
-            .flatMap(reply -> StandbyMarks.parse(reply.getOrDefault(PUBLISHED, "")).stream())
+            .flatMap(reply -> StandbyText.parse(reply.getOrDefault(PUBLISHED, "")).stream())
             .map(StandbyMemory::lineage);
     return new SourceLineage(Stream.concat(published, Stream.of(this)).toList());
   }

@@ -27,7 +27,7 @@ public record StandbyMemory(
           Optional.empty());
 
   public StandbyMemory {
-    ownHistory = ownHistory.filter(StandbyMarks::canSave);
+    ownHistory = ownHistory.filter(StandbyText::fits);
   }
 
   public StandbyMemory with(Generations.Saved other) {

@@ -50,7 +50,7 @@ final class LineageTest {
       lineage = lineage.with(new Fork("h" + i, "h" + (i + 1), i), i % 2 == 0);
     }
 
-    assertThat(StandbyMarks.format(lineage).split(",", -1))
+    assertThat(StandbyText.format(lineage).split(",", -1))
         .hasSize(16)
         .startsWith("fork_h4_h5_handover:4", "fork_h5_h6:5");
   }
@@ -61,7 +61,7 @@ final class LineageTest {
     for (int i = 0; i < 16; i++) {
       outdated = outdated.with(new Fork("h" + i, "h" + (i + 1), i), false);
     }
-    assertThat(published("fork_b_c:200", StandbyMarks.format(outdated)).shares(MASTER, "b"))
+    assertThat(published("fork_b_c:200", StandbyText.format(outdated)).shares(MASTER, "b"))
         .isEqualTo(200);
   }
 

@@ -1,6 +1,5 @@
 package io.sentinelha.cli.client;
 
-import io.sentinelha.core.json.JsonDefaults;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -32,7 +31,7 @@ import tools.jackson.databind.node.ObjectNode;
  * takes the whole object, so that --json can pass on the keys that this release does not know.
  */
 public final class JsonReplies {
-  private static final JsonFactory PARSERS = JsonDefaults.factory().build();
+  private static final JsonFactory PARSERS = new JsonFactory();
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
   /** The status of a large fleet has thousands of records of a few types. */

@@ -1,7 +1,6 @@
 package io.sentinelha.cli.client;
 
 import io.sentinelha.core.engine.TextValidator;
-import io.sentinelha.core.json.JsonDefaults;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -44,7 +43,7 @@ public final class ResultPrinter {
   }
 
   public static void json(PrintWriter out, Object document) {
-    JsonMapper mapper = JsonDefaults.mapper().enable(SerializationFeature.INDENT_OUTPUT).build();
+    JsonMapper mapper = JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
     out.println(mapper.writeValueAsString(document));
   }
 

@@ -5,8 +5,8 @@ import io.sentinelha.quorum.standby.GroupRole;
 import io.sentinelha.quorum.standby.GroupRole.Kind;
 import io.sentinelha.quorum.standby.LinkStatus;
 import io.sentinelha.quorum.standby.SourceFacts;
-import io.sentinelha.quorum.standby.StandbyMarks;
 import io.sentinelha.quorum.standby.StandbyMemory;
+import io.sentinelha.quorum.standby.StandbyText;
 import java.util.Map;
 import java.util.Optional;
 
@@ -59,7 +59,7 @@ record ModeStatus(
 
   /** Empty if it cannot be read. */
   Optional<StandbyMemory> memory() {
-    return Optional.ofNullable(fields.get("marks")).flatMap(StandbyMarks::parse);
+    return Optional.ofNullable(fields.get("marks")).flatMap(StandbyText::parse);
   }
 
   Optional<Generations> generations() {

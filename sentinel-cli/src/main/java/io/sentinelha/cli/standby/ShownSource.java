@@ -5,7 +5,7 @@ import io.sentinelha.cli.client.SupervisorClient;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.quorum.standby.DiscardConsent;
 import io.sentinelha.quorum.standby.SourceFacts;
-import io.sentinelha.quorum.standby.StandbyMarks;
+import io.sentinelha.quorum.standby.StandbyText;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -62,7 +62,7 @@ record ShownSource(ModeClient group, ModeStatus status) {
     Optional<DiscardConsent> consent = DiscardConsent.to(status.fields(), status.epoch());
     if (consent.isPresent()) {
       for (SupervisorClient each : supervisors) {
-        each.request("STANDBY", "CONSENT", group.name(), StandbyMarks.format(consent.get()));
+        each.request("STANDBY", "CONSENT", group.name(), StandbyText.format(consent.get()));
       }
     }
   }

@@ -13,7 +13,7 @@ import io.sentinelha.quorum.snapshot.SnapshotReceiver;
 import io.sentinelha.quorum.standby.LinkBriefing;
 import io.sentinelha.quorum.standby.LinkStatus;
 import io.sentinelha.quorum.standby.RoleRecord;
-import io.sentinelha.quorum.standby.StandbyMarks;
+import io.sentinelha.quorum.standby.StandbyText;
 import io.sentinelha.quorum.stock.AliasedRule;
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
@@ -145,7 +145,7 @@ record ProxyCommands(
     }
     if (hasRole) {
       reply.bulk("role").bulk(master.standby().reportAt(clock.getAsLong()).toString());
-      reply.bulk("marks").bulk(StandbyMarks.format(master.standby().memory()));
+      reply.bulk("marks").bulk(StandbyText.format(master.standby().memory()));
     }
     reply.bulk("ip").bulk(master.address().host());
     reply.bulk("port").bulk(Integer.toString(master.address().port()));

@@ -10,8 +10,8 @@ import io.sentinelha.core.whatif.NodeMemory;
 import io.sentinelha.quorum.standby.DiscardConsent;
 import io.sentinelha.quorum.standby.GroupRole;
 import io.sentinelha.quorum.standby.RoleRecord;
-import io.sentinelha.quorum.standby.StandbyMarks;
 import io.sentinelha.quorum.standby.StandbyMemory;
+import io.sentinelha.quorum.standby.StandbyText;
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.server.CommandCall;
@@ -46,7 +46,7 @@ record StandbyCommands(ManagementCommands management, LongSupplier clock) {
       }
       case "consent/5" -> {
         DiscardConsent consent =
-            StandbyMarks.parse(args.text(4))
+            StandbyText.parse(args.text(4))
                 .flatMap(StandbyMemory::consent)
                 .orElseThrow(() -> USAGE);
         management.submit(call, id -> new Event.ConsentGiven(id, name, consent));
@@ -83,7 +83,7 @@ record StandbyCommands(ManagementCommands management, LongSupplier clock) {
     fields.put("evicted-bytes", Long.toString(evictedBytes(master)));
     fields.put("lacking-bytes", Long.toString(lackingBytes(master)));
     fields.putAll(standby.promotion().fields());
-    fields.put("marks", StandbyMarks.format(standby.memory()));
+    fields.put("marks", StandbyText.format(standby.memory()));
     standby.link().ifPresent(link -> fields.putAll(link.fields()));
     standby.report().forEach(fields::putIfAbsent);
     return fields;

@@ -1,32 +1,33 @@
 package io.sentinelha.core.config;
 
 import io.sentinelha.core.config.StateFileContent.Replacement;
+import io.sentinelha.core.config.migration.StateRevision1;
 import io.sentinelha.core.engine.CopyState;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.LineChange;
 import io.sentinelha.core.engine.SavedCopy;
 import io.sentinelha.core.engine.SavedRole;
-import io.sentinelha.core.engine.StockFields;
-import io.sentinelha.core.engine.StockMarks;
 import io.sentinelha.core.engine.StockMemory;
-import io.sentinelha.core.json.JsonDefaults;
-import io.sentinelha.quorum.standby.Marks;
-import io.sentinelha.quorum.standby.StandbyMarks;
 import io.sentinelha.quorum.standby.StandbyMemory;
 import io.sentinelha.quorum.view.ViewText;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.MapperFeature;
+import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -37,6 +38,7 @@ import tools.jackson.databind.node.ObjectNode;
  * {
  *   "format" : "sentinel-ha-state",
  *   "version" : 1,
+ *   "revision" : 2,
  *   "primaries" : {
  *     "orders" : {
  *       "min-replicas-to-write" : { "value" : [ [ "1" ] ], "over" : [ [ "0" ] ] }
@@ -44,24 +46,33 @@ import tools.jackson.databind.node.ObjectNode;
  *   }
  * }
  * }</pre>
+ *
+ * <p>The keys below {@code standbys} and {@code stock} are the components of {@link StandbyMemory}
+ * and {@link StockMemory}. Renaming one of those needs a new revision.
  */
 final class StateFileJson {
 
   private static final String FORMAT = "sentinel-ha-state";
+
+  /** An earlier release refuses another version, but starts on another revision. */
   private static final int VERSION = 1;
+
+  private static final int REVISION = 2;
   private static final String REQUIREPASS_HASH = "requirepass-sha256";
   private static final String REMEDY =
       "; restore the file, or delete it, which loses what was set at run time";
 
   private static final JsonMapper MAPPER =
       JsonMapper.builder(
-              JsonDefaults.factory()
+              JsonFactory.builder()
                   .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-                  // A non-UTF-8 password has unpaired surrogates, which JSON can only hold as
-                  // escapes.
+                  // A password that is not UTF-8 has unpaired surrogates, which need escapes.
                   .highestNonEscapedChar(Character.MIN_SURROGATE - 1)
                   .build())
-          .configureForJackson2()
+          .propertyNamingStrategy(PropertyNamingStrategies.KEBAB_CASE)
+          .enable(MapperFeature.INFER_RECORD_GETTERS_FROM_COMPONENTS_ONLY)
+          .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
+          .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
           .build();
 
   private StateFileJson() {}
@@ -70,6 +81,7 @@ final class StateFileJson {
     ObjectNode root = MAPPER.createObjectNode();
     root.put("format", FORMAT);
     root.put("version", VERSION);
+    root.put("revision", REVISION);
     putUnlessEmpty(root, "server", MAPPER.valueToTree(stateFile.server()));
     putUnlessEmpty(root, "sentinel", MAPPER.valueToTree(stateFile.sentinel()));
     putUnlessEmpty(root, "primaries", MAPPER.valueToTree(stateFile.masters()));
@@ -77,7 +89,8 @@ final class StateFileJson {
     ObjectNode views = MAPPER.createObjectNode();
     stateFile.views().forEach((master, view) -> views.put(master, view.toString()));
     putUnlessEmpty(root, "views", views);
-    writeRoles(root, stateFile);
+    writeRoles(root, stateFile.roles());
+    putUnlessEmpty(root, "stock", MAPPER.valueToTree(stateFile.stock()));
     ObjectNode lines = MAPPER.createObjectNode();
     stateFile.lineChanges().forEach((master, line) -> lines.put(master, line.toString()));
     putUnlessEmpty(root, "changed-lines", lines);
@@ -104,31 +117,17 @@ final class StateFileJson {
     }
   }
 
-  /**
-   * Release 1.3.0 would take a mark for a replication ID, but ignores a key of their own. Release
-   * 1.4.0 reads the marks only of a master that has a role.
-   */
-  private static void writeRoles(ObjectNode root, StateFileContent stateFile) {
+  private static void writeRoles(ObjectNode root, Map<String, SavedRole> saved) {
     ObjectNode roles = MAPPER.createObjectNode();
-    ObjectNode marks = MAPPER.createObjectNode();
-    ObjectNode stock = MAPPER.createObjectNode();
-    Set<String> masters = new LinkedHashSet<>(stateFile.roles().keySet());
-    masters.addAll(stateFile.stock().keySet());
-    for (String master : masters) {
-      SavedRole role = stateFile.roles().getOrDefault(master, SavedRole.NONE);
-      StockMemory memory = stateFile.stock().getOrDefault(master, StockMemory.NONE);
-      roles.put(master, role.with(StandbyMemory.NONE).toString());
-      Marks all = StockMarks.addTo(StandbyMarks.write(role.memory()), memory);
-      if (!all.equals(Marks.NONE)) {
-        marks.put(master, all.toString());
+    ObjectNode memories = MAPPER.createObjectNode();
+    saved.forEach((master, role) -> {
+      roles.put(master, role.toString());
+      if (!role.memory().equals(StandbyMemory.NONE)) {
+        memories.set(master, MAPPER.valueToTree(role.memory()));
       }
-      if (!StockFields.of(memory).isEmpty()) {
-        stock.put(master, String.join(" ", StockFields.of(memory)));
-      }
-    }
+    });
     putUnlessEmpty(root, "roles", roles);
-    putUnlessEmpty(root, "marks", marks);
-    putUnlessEmpty(root, "stock-groups", stock);
+    putUnlessEmpty(root, "standbys", memories);
   }
 
   private static void putUnlessEmpty(ObjectNode parent, String field, JsonNode child) {
@@ -185,7 +184,9 @@ final class StateFileJson {
     private Map<String, SavedRole> roles(JsonNode root) throws ConfigException {
       Map<String, SavedRole> roles = parsed(root, "roles", "a role record", SavedRole::parse);
       Map<String, StandbyMemory> memories =
-          parsed(root, "marks", "a list of marks", StandbyMarks::parse);
+          root.has("revision")
+              ? bound(root, "standbys", StandbyMemory.class)
+              : parsed(root, "marks", "a list of marks", StateRevision1::standby);
       roles.replaceAll(
           (master, role) -> role.with(memories.getOrDefault(master, StandbyMemory.NONE)));
       roles.values().removeIf(SavedRole.NONE::equals);
@@ -193,18 +194,38 @@ final class StateFileJson {
     }
 
     private Map<String, StockMemory> stock(JsonNode root) throws ConfigException {
-      Map<String, StockMemory> stock =
-          parsed(root, "marks", "a list of marks", text -> Marks.parse(text).map(StockMarks::read));
-      parsed(
-              root,
-              "stock-groups",
-              "a list of fields",
-              text -> Optional.of(List.of(text.split(" "))))
-          .forEach((master, fields) ->
-              stock.put(
-                  master, StockFields.addTo(stock.getOrDefault(master, StockMemory.NONE), fields)));
-      stock.values().removeIf(StockMemory.NONE::equals);
+      if (root.has("revision")) {
+        return bound(root, "stock", StockMemory.class);
+      }
+      Map<String, String> marks = parsed(root, "marks", "text", Optional::of);
+      Map<String, String> fields = parsed(root, "stock-groups", "text", Optional::of);
+      Map<String, StockMemory> stock = new LinkedHashMap<>();
+      Stream.concat(marks.keySet().stream(), fields.keySet().stream())
+          .forEach(master ->
+              StateRevision1.stock(marks.getOrDefault(master, ""), fields.getOrDefault(master, ""))
+                  .filter(memory -> !memory.equals(StockMemory.NONE))
+                  .ifPresent(memory -> stock.put(master, memory)));
       return stock;
+    }
+
+    private <T> Map<String, T> bound(JsonNode root, String key, Class<T> type)
+        throws ConfigException {
+      Map<String, T> values = new LinkedHashMap<>();
+      for (Map.Entry<String, JsonNode> entry : fieldsOf(root.path(key), key)) {
+        String where = "\"" + key + "." + entry.getKey() + "\"";
+        require(entry.getValue().isObject(), where + " is not an object");
+        try {
+          values.put(entry.getKey(), MAPPER.treeToValue(entry.getValue(), type));
+        } catch (JacksonException e) {
+          String path =
+              e.getPath().stream()
+                  .map(JacksonException.Reference::getPropertyName)
+                  .filter(Objects::nonNull)
+                  .collect(Collectors.joining("."));
+          require(false, where + " has no valid \"" + path + "\"");
+        }
+      }
+      return values;
     }
 
     private Map<String, Map<Endpoint, SavedCopy>> copies(JsonNode masters) throws ConfigException {

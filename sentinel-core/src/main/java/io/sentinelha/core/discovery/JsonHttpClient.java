@@ -1,7 +1,6 @@
 package io.sentinelha.core.discovery;
 
 import io.netty.util.concurrent.DefaultThreadFactory;
-import io.sentinelha.core.json.JsonDefaults;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.ConnectException;
@@ -41,7 +40,7 @@ final class JsonHttpClient {
   /** A refusal that stands for the server's response until its Retry-After has passed. */
   private record Backoff(Answer refusal, long untilNanos) {}
 
-  private static final JsonMapper JSON = JsonDefaults.mapper().build();
+  private static final JsonMapper JSON = new JsonMapper();
   private static final ExecutorService GATEWAY_THREADS =
       Executors.newCachedThreadPool(new DefaultThreadFactory("etcd", true));
   private static final int MAX_ERROR_BYTES = 200;

@@ -24,6 +24,7 @@ import io.sentinelha.core.engine.ZoneSettings.NodeZone;
 import io.sentinelha.core.engine.machine.SupervisorEngine;
 import io.sentinelha.quorum.Epoch;
 import io.sentinelha.quorum.standby.RoleRecord;
+import io.sentinelha.quorum.standby.StandbyMemory;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -185,7 +186,7 @@ final class DryRun {
                 Optional.empty(),
                 List.of(),
                 Optional.empty(),
-                new SavedRole(settled(master.standby().record()), List.of()),
+                new SavedRole(settled(master.standby().record()), List.of(), StandbyMemory.NONE),
                 Optional.empty(),
                 master.stock().map(stock -> stock.memory().vouching(true)).orElse(StockMemory.NONE),
                 currentCopies(master))));

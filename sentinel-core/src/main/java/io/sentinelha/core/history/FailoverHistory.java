@@ -3,7 +3,6 @@ package io.sentinelha.core.history;
 import static java.util.stream.Collectors.joining;
 
 import io.sentinelha.core.engine.Account;
-import io.sentinelha.core.json.JsonDefaults;
 import io.sentinelha.resp.file.BackgroundWriter;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -21,6 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -100,7 +100,7 @@ public final class FailoverHistory implements AutoCloseable {
   }
 
   private void load(byte[] content) throws IOException {
-    JsonNode accounts = JsonDefaults.mapper().build().readTree(content).path(ACCOUNTS);
+    JsonNode accounts = new JsonMapper().readTree(content).path(ACCOUNTS);
     if (!accounts.isArray()) {
       throw new IOException("the file has no list of failover records");
     }
@@ -158,7 +158,7 @@ public final class FailoverHistory implements AutoCloseable {
 
   private static Optional<String> causeSeenByInitiator(String id, String peerRecord) {
     try {
-      JsonNode json = JsonDefaults.mapper().build().readTree(peerRecord);
+      JsonNode json = new JsonMapper().readTree(peerRecord);
       // A candidate that lost may have had another reason than the leader.
       boolean isInitiator =
           json.path("standing").asString("").equals("leader")

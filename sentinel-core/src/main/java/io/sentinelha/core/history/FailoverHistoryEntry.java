@@ -1,6 +1,5 @@
 package io.sentinelha.core.history;
 
-import io.sentinelha.core.json.JsonDefaults;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -8,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -74,8 +74,7 @@ record FailoverHistoryEntry(
     if (!cause().equals(UNSEEN) || known.equals(UNSEEN)) {
       return this;
     }
-    ObjectNode whole =
-        JsonDefaults.mapper().build().readValue(json, ObjectNode.class).put("cause", known);
+    ObjectNode whole = new JsonMapper().readValue(json, ObjectNode.class).put("cause", known);
     return of(whole, offset, earlier);
   }
 

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonValue;
-import io.sentinelha.core.json.JsonDefaults;
 import io.sentinelha.quorum.Epoch;
 import io.sentinelha.quorum.roster.ClusterMessage;
 import io.sentinelha.quorum.roster.NodeName;
@@ -28,7 +27,7 @@ final class ClusterJson {
   private ClusterJson() {}
 
   private static JsonMapper mapper() {
-    return JsonDefaults.mapper()
+    return JsonMapper.builder()
         .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
         .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
         .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)

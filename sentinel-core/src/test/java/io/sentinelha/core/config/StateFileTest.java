@@ -123,7 +123,7 @@ class StateFileTest {
     assertThat(home.read().state().primaries().get(0).removals()).isEqualTo(removals);
   }
 
-  /** Release 1.1.0 refuses unknown directives, but ignores unknown keys beside them. */
+  /** A release refuses unknown directives, but ignores unknown keys beside them. */
   @Test
   void aViewIsKeptWhereEarlierReleasesIgnoreIt() throws ConfigException {
     home.with(MAIN, ORDERS);
@@ -257,6 +257,7 @@ class StateFileTest {
             {
               "format" : "sentinel-ha-state",
               "version" : 1,
+              "revision" : 2,
               "primaries" : {
                 "orders" : {
                   "connection-refused-down-after-milliseconds" : {

@@ -137,7 +137,7 @@ final class ReleasedSupervisorFilesTest {
 
   /** These files are of a standby whose source had switched over once. */
   @Test
-  void aStandbysRoleOpensAndStaysReadableForItsReleaseBesideNewMarks() throws Exception {
+  void aStandbysRoleOpensAndKeepsItsFormBesideANewMemory() throws Exception {
     Path file = copy("1.3.0-standby");
     ConfigFile opened = open(file);
     DurableState state = opened.config().state();

@@ -1,7 +1,5 @@
 package io.sentinelha.core.engine;
 
-import io.sentinelha.quorum.history.ForkLog;
-import io.sentinelha.quorum.standby.Marks;
 import io.sentinelha.quorum.stock.ServerSet;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,22 +47,8 @@ public record GroupSummary(
                     .flatMap(value -> Removal.parse(List.of(value.split(","))).stream())
                     .filter(removal -> !removal.isInEffect())
                     .toList(),
-                memory(fields),
+                StockText.parse(fields),
                 sender(fields)));
-  }
-
-  private static StockMemory memory(List<String> fields) {
-    ForkLog forks = StockMarks.forks(marks(fields, "forks="));
-    return StockFields.addTo(
-        new StockMemory(
-            fields.contains("vouches=1"),
-            Optional.empty(),
-            NamedFields.values(fields, "witness=").filter(StockMarks::canSave).toList(),
-            forks,
-            StockMarks.succession(marks(fields, "lineage="), forks),
-            Optional.empty(),
-            SkipMemory.NONE),
-        fields);
   }
 
   private static Optional<Sender> sender(List<String> fields) {
@@ -78,11 +62,7 @@ public record GroupSummary(
                 Long.parseLong(epoch),
                 Integer.parseInt(confirmations.orElseThrow()),
                 fields.contains("saved=1"),
-                NamedFields.values(fields, "wants=").findFirst().flatMap(StockFields::servers)));
-  }
-
-  private static Marks marks(List<String> fields, String key) {
-    return NamedFields.values(fields, key).findFirst().flatMap(Marks::parse).orElse(Marks.NONE);
+                NamedFields.values(fields, "wants=").findFirst().flatMap(StockText::servers)));
   }
 
   private static Stream<Endpoint> addresses(List<String> fields, String key) {
@@ -98,16 +78,12 @@ public record GroupSummary(
         new ArrayList<>(List.of("master=" + master, "vouches=" + (memory.vouches() ? 1 : 0)));
     replicas.forEach(replica -> fields.add("replica=" + replica));
     returns.forEach(removal -> fields.add("return=" + String.join(",", removal.tokens())));
-    memory.witnesses().forEach(runId -> fields.add("witness=" + runId));
-    if (!memory.forks().equals(ForkLog.NONE)) {
-      fields.add("forks=" + StockMarks.addTo(Marks.NONE, memory.forks()));
-    }
-    fields.addAll(StockFields.of(memory));
+    fields.addAll(StockText.format(memory));
     sender.ifPresent(own -> {
       fields.add("config=" + own.configEpoch());
       fields.add("k=" + own.confirmations());
       fields.add("saved=" + (own.hasSavedSet() ? 1 : 0));
-      own.wanted().ifPresent(set -> fields.add("wants=" + StockFields.format(set)));
+      own.wanted().ifPresent(set -> fields.add("wants=" + StockText.format(set)));
     });
     return String.join(" ", fields);
   }

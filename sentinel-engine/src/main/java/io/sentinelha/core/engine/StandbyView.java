@@ -7,8 +7,8 @@ import io.sentinelha.quorum.standby.LinkStatus;
 import io.sentinelha.quorum.standby.ReceivedLog;
 import io.sentinelha.quorum.standby.RoleRecord;
 import io.sentinelha.quorum.standby.RoleReport;
-import io.sentinelha.quorum.standby.StandbyMarks;
 import io.sentinelha.quorum.standby.StandbyMemory;
+import io.sentinelha.quorum.standby.StandbyText;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -122,7 +122,7 @@ public record StandbyView(
   public Map<String, String> published() {
     Map<String, String> fields = new LinkedHashMap<>();
     fields.put(Generations.PUBLISHED, Long.toString(generations().own()));
-    fields.put(Lineage.PUBLISHED, StandbyMarks.format(memory.lineage()));
+    fields.put(Lineage.PUBLISHED, StandbyText.format(memory.lineage()));
     return fields;
   }
 

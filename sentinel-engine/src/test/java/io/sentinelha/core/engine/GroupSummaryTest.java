@@ -42,32 +42,10 @@ final class GroupSummaryTest {
   }
 
   @Test
-  void aLineageOfRelease140ClosesOnlyTheHistoriesBeforeItsMaster() {
-    GroupSummary summary =
-        GroupSummary.parse(
-                "master=db1:1 vouches=1 witness=r1 lineage=stock_epoch:4,stock_id_b:60,stock_previous_a:0,"
-                    + "stock_earlier_c:0,stock_earlier_a:0,stock_followed:1"
-                    + " forks=stock_fork_2_b_c:70,stock_fork_1_a_b_followed:60")
-            .orElseThrow();
-
-    assertThat(summary.sender()).isEmpty();
-    assertThat(summary.memory())
-        .isEqualTo(
-            new StockMemory(
-                true,
-                Optional.empty(),
-                List.of("r1"),
-                ForkLog.NONE.with(new Fork("a", "b", 60)).with(new Fork("b", "c", 70)),
-                Optional.of(new Succession(4, ReplicationPosition.at("b", 60), List.of("a"), true)),
-                Optional.empty(),
-                SkipMemory.NONE));
-  }
-
-  @Test
   void unknownAndDamagedFieldsAreSkipped() {
     assertThat(
             GroupSummary.parse(
-                "master=db1:1 later=1 replica=a\nb:1 replica=db2:0 return=replica,db3:1,7,removed lineage=?"
+                "master=db1:1 later=1 replica=a\nb:1 replica=db2:0 return=replica,db3:1,7,removed forks=?"
                     + " set=1;s1;0/db1:1;1/db1:1 succession=a:-1 config=1 k=0"))
         .contains(
             new GroupSummary(

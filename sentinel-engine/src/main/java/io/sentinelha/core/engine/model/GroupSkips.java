@@ -4,7 +4,7 @@ import io.sentinelha.core.engine.KeyStats;
 import io.sentinelha.core.engine.LastInfo;
 import io.sentinelha.core.engine.SkipMemory;
 import io.sentinelha.core.engine.SkipMemory.Errors;
-import io.sentinelha.core.engine.StockMarks;
+import io.sentinelha.core.engine.StockText;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -133,7 +133,7 @@ public record GroupSkips(MonitoredMaster master) {
     Optional<Errors> saved = memory().of(node.address);
     SkipCounter skips = node.skips;
     boolean isNeeded = saved.isPresent() || skips.settled() > 0 || !skips.causes().isEmpty();
-    return hasReported && isNeeded && StockMarks.canSave(node.info().runId())
+    return hasReported && isNeeded && StockText.fits(node.info().runId())
         ? Optional.of(
             new Errors(node.address, node.info().runId(), skips.settled(), skips.causes()))
         : saved;

@@ -2,8 +2,8 @@ package io.sentinelha.core.engine.stock;
 
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.EngineTime;
-import io.sentinelha.core.engine.StockMarks;
 import io.sentinelha.core.engine.StockMemory;
+import io.sentinelha.core.engine.StockText;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.StockState;
@@ -45,7 +45,7 @@ record Histories(MonitoredMaster master) {
     position(node)
         .filter(any -> node.info().linkedUntil() == EngineTime.NEVER)
         .flatMap(ReplicationPosition::origin)
-        .filter(fork -> StockMarks.canSave(fork.parent()) && StockMarks.canSave(fork.child()))
+        .filter(fork -> StockText.fits(fork.parent()) && StockText.fits(fork.child()))
         .ifPresent(fork -> master.remember(memory().with(memory().forks().with(fork))));
     saveWitnesses(List.of());
     if (node == master.current() && !node.info().isReplica()) {
@@ -189,7 +189,7 @@ record Histories(MonitoredMaster master) {
   }
 
   private static Optional<ReplicationPosition> savablePosition(DataNode node) {
-    return position(node).filter(at -> StockMarks.canSave(at.id()));
+    return position(node).filter(at -> StockText.fits(at.id()));
   }
 
   /** A saved run ID may belong to a server that has not answered yet. */
@@ -201,7 +201,7 @@ record Histories(MonitoredMaster master) {
         master.nodes().stream()
             .filter(n -> isBeyondDoubt(n) || ofPeer.contains(n.info().runId()))
             .map(n -> n.info().runId())
-            .filter(StockMarks::canSave);
+            .filter(StockText::fits);
     master.remember(memory().withWitnesses(Stream.concat(kept, seen).distinct().toList()));
   }
 

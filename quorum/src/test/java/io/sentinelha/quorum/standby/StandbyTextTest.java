@@ -11,16 +11,16 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
-final class StandbyMarksTest {
+final class StandbyTextTest {
 
-  /** One mark of each kind that release 1.4.0 writes. */
+  /** One entry of each kind that supervisors exchange. */
   private static final String RELEASED =
       "generation_own:2,generation_seen:1,master_c:0,fork_a_b:100,fork_b_c_handover:200,"
           + "copy_skipped:3,copy_seeded:4,copy_seed_s:50,bound_floor:60,bound_successor_r1:0,"
           + "bound_successor_r2:0,consent_3_run_s:40";
 
   @Test
-  void theMarksOfAReleaseAreReadAndWrittenAlike() {
+  void eachKindOfEntryIsReadAndWrittenAlike() {
     StandbyMemory memory =
         new StandbyMemory(
             new Generations.Saved(OptionalLong.of(2), 1),
@@ -30,9 +30,9 @@ final class StandbyMarksTest {
             new FailoverBound(OptionalLong.of(60), List.of("r1", "r2")),
             Optional.of(new DiscardConsent(3, "run", new Position("s", 40))));
 
-    assertThat(StandbyMarks.parse(RELEASED + ",stock_fork_1_x_y:5")).contains(memory);
-    assertThat(StandbyMarks.format(memory)).isEqualTo(RELEASED);
-    assertThat(StandbyMarks.format(StandbyMemory.NONE)).isEmpty();
+    assertThat(StandbyText.parse(RELEASED + ",stock_fork_1_x_y:5")).contains(memory);
+    assertThat(StandbyText.format(memory)).isEqualTo(RELEASED);
+    assertThat(StandbyText.format(StandbyMemory.NONE)).isEmpty();
   }
 
   @Test

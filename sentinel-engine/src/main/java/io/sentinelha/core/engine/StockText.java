@@ -1,5 +1,7 @@
 package io.sentinelha.core.engine;
 
+import io.sentinelha.quorum.history.Fork;
+import io.sentinelha.quorum.history.ForkLog;
 import io.sentinelha.quorum.history.ReplicationPosition;
 import io.sentinelha.quorum.stock.ReplicaSetRecord;
 import io.sentinelha.quorum.stock.ServerSet;
@@ -9,13 +11,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The parts of a {@link StockMemory} that are new since release 1.4.0, as {@code name=value} fields
- * of the state file and of a summary.
+ * A {@link StockMemory} as the {@code name=value} fields of a summary.
  *
  * <pre>
+ * vouches=1
+ * witness=RUN_ID
+ * forks=stock_fork_SEQUENCE_PARENT_CHILD:OFFSET,...
  * leader=EPOCH:ID
  * succession=EPOCH:ID:OFFSET:COMMITTED,CLOSED_ID,...
  * set=EPOCH;LEADER;K/CONFIRMING,...;K/DECIDING,...
@@ -23,21 +28,36 @@ import java.util.stream.Stream;
  *
  * <p>{@link SkipMemory} has further ones.
  */
-public final class StockFields {
+public final class StockText {
 
   private static final String SUCCESSION = "succession=";
   private static final String LEADER = "leader=";
   private static final String SET = "set=";
+  private static final String WITNESS = "witness=";
+  private static final String FORKS = "forks=";
+  private static final Pattern ID = Pattern.compile("\\p{Alnum}{1,40}");
+  private static final Pattern FORK =
+      Pattern.compile("stock_fork_(\\d{1,15})_(" + ID + ")_(" + ID + ")(?:_followed)?:(\\d{1,18})");
   private static final Pattern START =
       Pattern.compile("(\\d{1,18}):(\\p{Alnum}{1,40}):(\\d{1,18}):([01])");
   private static final Pattern MAKER = Pattern.compile("(\\d{1,18}):(.+)");
   private static final Pattern SERVERS = Pattern.compile("([1-9]\\d{0,8})/(.+)");
   private static final Pattern RECORD = Pattern.compile("(\\d{1,18});([^;]+);([^;]+);([^;]+)");
 
-  private StockFields() {}
+  private StockText() {}
 
-  public static List<String> of(StockMemory memory) {
+  /** Whether a run ID or a replication ID could be read back. */
+  public static boolean fits(String id) {
+    return ID.matcher(id).matches();
+  }
+
+  /** All fields but {@code vouches}, which a summary has near its start. */
+  static List<String> format(StockMemory memory) {
     List<String> fields = new ArrayList<>();
+    memory.witnesses().forEach(runId -> fields.add(WITNESS + runId));
+    if (!memory.forks().equals(ForkLog.NONE)) {
+      fields.add(FORKS + format(memory.forks()));
+    }
     memory.leader().ifPresent(by -> fields.add(LEADER + by.epoch() + ":" + by.id()));
     memory.succession().ifPresent(last -> fields.add(SUCCESSION + format(last)));
     memory.replicaSet().ifPresent(saved -> fields.add(SET + format(saved)));
@@ -45,23 +65,45 @@ public final class StockFields {
     return fields;
   }
 
-  /** Adds these fields to a memory. One that is unknown or malformed is skipped. */
-  public static StockMemory addTo(StockMemory memory, List<String> fields) {
-    return NamedFields.values(fields, SUCCESSION)
-        .findFirst()
-        .flatMap(StockFields::succession)
-        .map(last -> memory.withSuccession(Optional.of(last)))
-        .orElse(memory)
-        .with(SkipMemory.parse(fields))
-        .withLeader(
-            NamedFields.values(fields, LEADER)
-                .map(MAKER::matcher)
-                .filter(Matcher::matches)
-                .findFirst()
-                .map(parts ->
-                    new StockMemory.Leader(Long.parseLong(parts.group(1)), parts.group(2))))
-        .withReplicaSet(
-            NamedFields.values(fields, SET).findFirst().flatMap(StockFields::replicaSet));
+  /** Skips a field that is unknown or malformed. */
+  public static StockMemory parse(List<String> fields) {
+    return new StockMemory(
+        fields.contains("vouches=1"),
+        NamedFields.values(fields, LEADER)
+            .map(MAKER::matcher)
+            .filter(Matcher::matches)
+            .findFirst()
+            .map(parts -> new StockMemory.Leader(Long.parseLong(parts.group(1)), parts.group(2))),
+        NamedFields.values(fields, WITNESS).filter(StockText::fits).toList(),
+        NamedFields.values(fields, FORKS).findFirst().map(StockText::forks).orElse(ForkLog.NONE),
+        NamedFields.values(fields, SUCCESSION).findFirst().flatMap(StockText::succession),
+        NamedFields.values(fields, SET).findFirst().flatMap(StockText::replicaSet),
+        SkipMemory.parse(fields));
+  }
+
+  private static String format(ForkLog forks) {
+    return forks.entries().stream()
+        .map(entry ->
+            "stock_fork_%s_%s_%s:%s"
+                .formatted(
+                    entry.sequence(),
+                    entry.fork().parent(),
+                    entry.fork().child(),
+                    entry.fork().offset()))
+        .filter(FORK.asMatchPredicate())
+        .collect(Collectors.joining(","));
+  }
+
+  private static ForkLog forks(String text) {
+    return new ForkLog(
+        Stream.of(text.split(",", -1))
+            .map(FORK::matcher)
+            .filter(Matcher::matches)
+            .map(parts ->
+                new ForkLog.Entry(
+                    Long.parseLong(parts.group(1)),
+                    new Fork(parts.group(2), parts.group(3), Long.parseLong(parts.group(4)))))
+            .toList());
   }
 
   private static String format(Succession last) {
@@ -79,7 +121,7 @@ public final class StockFields {
     List<String> parts = List.of(text.split(",", -1));
     Matcher start = START.matcher(parts.get(0));
     List<String> closed = parts.subList(1, parts.size());
-    return start.matches() && closed.stream().allMatch(StockMarks::canSave)
+    return start.matches() && closed.stream().allMatch(StockText::fits)
         ? Optional.of(
             new Succession(
                 Long.parseLong(start.group(1)),
