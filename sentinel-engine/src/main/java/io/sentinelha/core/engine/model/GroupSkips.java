@@ -103,7 +103,7 @@ public record GroupSkips(MonitoredMaster master) {
             .toList();
     SkipMemory next = new SkipMemory(harmless, servers);
     if (!next.equals(memory())) {
-      master.remember(master.stock.memory.with(next));
+      master.remember(master.stock.memory().with(next));
       master.scheduleSave();
     }
   }
@@ -166,6 +166,6 @@ public record GroupSkips(MonitoredMaster master) {
   }
 
   private SkipMemory memory() {
-    return master.stock.memory.skips();
+    return master.stock.memory().skips();
   }
 }

@@ -439,8 +439,8 @@ public final class MonitoredMaster extends Schedulable {
 
   /** Only a replica set is saved at once, because a leader and the proxies wait for it. */
   public void remember(StockMemory next) {
-    StockMemory before = stock.memory;
-    stock.memory = next;
+    StockMemory before = stock.memory();
+    stock.remember(next);
     if (!next.replicaSet().equals(before.replicaSet())) {
       scheduleSave();
     } else if (!next.equals(before)) {
@@ -627,7 +627,7 @@ public final class MonitoredMaster extends Schedulable {
         rememberedView,
         mode.saved(),
         lineChange,
-        stock.memory,
+        stock.memory(),
         topology.copies());
   }
 
@@ -638,6 +638,7 @@ public final class MonitoredMaster extends Schedulable {
     outage.ifPresent(present -> present.checkInvariants(node()));
     topology.checkInvariants();
     requests.checkInvariants(name);
+    stock.checkInvariants(name);
   }
 
   // Scheduling.

@@ -46,10 +46,12 @@ record CommitStage(EngineContext ctx, MonitoredMaster master) {
     new ReplicaSetProposals(ctx, master).propose(epoch, chosen);
     master.configEpoch = epoch;
     master.remember(
-        master.stock.memory.withLeader(
-            Optional.of(new StockMemory.Leader(epoch.value(), ctx.myId))));
+        master
+            .stock
+            .memory()
+            .withLeader(Optional.of(new StockMemory.Leader(epoch.value(), ctx.myId))));
     new LeaderPace(ctx, master).configured();
-    master.stock.announcedAt = master.stock.tick();
+    master.stock.announced();
     master.peerStates().forEach(PeerState::forgetLastVote);
     new MasterTrust(ctx, master).vouch(true);
     new Histories(master).announced(chosen);
@@ -146,7 +148,7 @@ record CommitStage(EngineContext ctx, MonitoredMaster master) {
 
   /** The configuration stands, and another election completes it. */
   private void end(Committing stage, String why) {
-    master.stock.closing = Optional.empty();
+    master.stock.endClosing();
     if (stage.promoted() == master.node()) {
       finish(stage);
       master.observer.aborted(why);

@@ -30,7 +30,7 @@ record GroupFacts(EngineContext ctx, MonitoredMaster master) {
    */
   Facts of(List<DataNode> fenced, List<DataNode> eligible) {
     PeerReports peers = new PeerReports(master);
-    StockMemory memory = master.stock.memory;
+    StockMemory memory = master.stock.memory();
     return new Facts(
         Optional.of(new ReplicaSets(ctx, master).forFailover()).filter(any -> knowsServers()),
         ReplicaSets.name(master.node()),
@@ -72,7 +72,7 @@ record GroupFacts(EngineContext ctx, MonitoredMaster master) {
         master.replicas().size() == 1
             && !new PeerReports(master).doesAnyVouch()
             && master.nodes().stream().anyMatch(n -> n.data().hasKeys());
-    return master.stock.hasReplicaList && !master.replicas().isEmpty() && !mayLackThird;
+    return master.stock.hasReplicaList() && !master.replicas().isEmpty() && !mayLackThird;
   }
 
   private Server server(DataNode node) {

@@ -49,7 +49,7 @@ record GroupSummaries(EngineContext ctx, MonitoredMaster master) {
   }
 
   private boolean isPollDue(PeerState peer) {
-    if (master.stock.settling.isPresent()) {
+    if (master.stock.settling().isPresent()) {
       return ctx.isDue(peer.summary.sentAt() + Timings.DECISION_POLL);
     }
     boolean isAwaited =
@@ -75,7 +75,7 @@ record GroupSummaries(EngineContext ctx, MonitoredMaster master) {
   }
 
   private GroupSummary own() {
-    StockMemory memory = master.stock.memory;
+    StockMemory memory = master.stock.memory();
     return new GroupSummary(
         master.address(),
         master.durable().replicas(),
@@ -103,7 +103,9 @@ record GroupSummaries(EngineContext ctx, MonitoredMaster master) {
     }
     summary.returns().forEach(new RemovalTracker(ctx, master)::add);
     summary.replicas().forEach(this::addReplica);
-    master.stock.hasReplicaList |= summary.memory().vouches() && !summary.replicas().isEmpty();
+    if (summary.memory().vouches() && !summary.replicas().isEmpty()) {
+      master.stock.replicasListed();
+    }
     new Histories(master).learn(summary.memory());
     summary.memory().replicaSet().ifPresent(new ReplicaSets(ctx, master)::learn);
     master.scheduleEvaluation();
@@ -113,7 +115,7 @@ record GroupSummaries(EngineContext ctx, MonitoredMaster master) {
   private void addReplica(Endpoint address) {
     if ((ctx.resolveIfNeeded(address.host(), master.name) || ctx.identity.resolvesNames())
         && !master.topology.has(master.topology.canonicalAddress(address))
-        && !master.stock.duplicates.contains(address)
+        && !master.stock.isDuplicate(address)
         && !new RemovalTracker(ctx, master).excludes(address)) {
       master.addReplica(address);
       master.replica(address).ifPresent(added -> master.events.publish(EventName.SLAVE, added));

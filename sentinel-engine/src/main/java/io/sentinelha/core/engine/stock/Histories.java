@@ -13,7 +13,6 @@ import io.sentinelha.quorum.stock.Server;
 import io.sentinelha.quorum.stock.Succession;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -49,7 +48,7 @@ record Histories(MonitoredMaster master) {
         .ifPresent(fork -> master.remember(memory().with(memory().forks().with(fork))));
     saveWitnesses(List.of());
     if (node == master.current() && !node.info().isReplica()) {
-      master.stock.masterSeenAt = node.infoNotBefore();
+      master.stock.masterSeen(node.infoNotBefore());
       noteStops(node);
       if (master.configEpoch.equals(Epoch.ZERO) && memory().vouches()) {
         // No leader has made the first configuration.
@@ -61,16 +60,16 @@ record Histories(MonitoredMaster master) {
                     memory().withSuccession(Optional.of(new Succession(0, at, List.of(), false)))));
       }
     }
-    master.stock.closing.ifPresent(closing -> close(closing, node));
+    master.stock.closing().ifPresent(closing -> close(closing, node));
   }
 
   /** Keeps the first position, since a busy replica never has the latest one. */
   private void noteStops(DataNode ofMaster) {
-    Map<Endpoint, StockState.Stop> stops = master.stock.stops;
+
     Optional<ReplicationPosition> now =
         position(ofMaster)
             .filter(any ->
-                ofMaster.infoNotBefore() > master.stock.configuredAt
+                ofMaster.infoNotBefore() > master.stock.configuredAt()
                     && new Witnesses(master).isWitness(ofMaster));
     List<Endpoint> ended =
         master.nodes().stream()
@@ -78,20 +77,15 @@ record Histories(MonitoredMaster master) {
             .map(n -> n.address)
             .filter(at -> !ofMaster.info().attached().contains(at))
             .toList();
-    if (now.isPresent()) {
-      stops.keySet().retainAll(ended);
-      stops
-          .values()
-          .removeIf(stop ->
-              !stop.epoch().equals(master.configEpoch) || !stop.at().id().equals(now.get().id()));
-      ended.forEach(
-          at -> stops.putIfAbsent(at, new StockState.Stop(master.configEpoch, now.get())));
-    }
+    now.ifPresent(
+        at -> master.stock.replicasEnded(ended, new StockState.Stop(master.configEpoch, at)));
   }
 
   /** See {@link Server#stoppedAt}. */
   Optional<ReplicationPosition> stoppedAt(DataNode node) {
-    return Optional.ofNullable(master.stock.stops.get(node.address))
+    return master
+        .stock
+        .stopOf(node.address)
         .filter(stop ->
             stop.epoch().equals(master.configEpoch)
                 && node.info().linkedUntil() == EngineTime.NEVER)
@@ -111,7 +105,7 @@ record Histories(MonitoredMaster master) {
   /** A leader has been elected. Its configuration will close the histories that it knows by now. */
   void beginClosing(Epoch epoch) {
     Set<String> seen = new LinkedHashSet<>();
-    master.stock.closing = Optional.of(new StockState.Closing(epoch, seen, EngineTime.NEVER));
+    master.stock.beginClosing(epoch, seen);
     master.nodes().forEach(this::noteHistory);
     memory()
         .succession()
@@ -124,21 +118,26 @@ record Histories(MonitoredMaster master) {
 
   /** The leader announces this master, whose position it has read since. */
   void announced(DataNode chosen) {
-    master.stock.closing.ifPresent(closing ->
-        savablePosition(chosen)
-            .filter(any -> new Witnesses(master).isWitness(chosen))
-            .ifPresent(at -> save(closing, at)));
+    master
+        .stock
+        .closing()
+        .ifPresent(closing ->
+            savablePosition(chosen)
+                .filter(any -> new Witnesses(master).isWitness(chosen))
+                .ifPresent(at -> save(closing, at)));
   }
 
   /** The server has had no master since before the commit, so its history is an earlier one. */
   void noteHistory(DataNode node) {
-    master.stock.closing.ifPresent(closing ->
-        savablePosition(node).map(ReplicationPosition::id).ifPresent(closing.seen()::add));
+    master
+        .stock
+        .closing()
+        .ifPresent(closing ->
+            savablePosition(node).map(ReplicationPosition::id).ifPresent(closing.seen()::add));
   }
 
   void committed(long now) {
-    master.stock.closing =
-        master.stock.closing.map(c -> new StockState.Closing(c.epoch(), c.seen(), now));
+    master.stock.committed(now);
     succession().map(Succession::committed).ifPresent(this::save);
     master.current().scheduleInfo();
   }
@@ -150,7 +149,7 @@ record Histories(MonitoredMaster master) {
   private void close(StockState.Closing closing, DataNode node) {
     Optional<ReplicationPosition> position = savablePosition(node);
     if (master.configEpoch.isAfter(closing.epoch())) {
-      master.stock.closing = Optional.empty();
+      master.stock.endClosing();
     } else if (closing.committedAt() != EngineTime.NEVER
         && node.link.isOpenSince(closing.committedAt())
         && node.infoNotBefore() >= closing.committedAt()
@@ -158,7 +157,7 @@ record Histories(MonitoredMaster master) {
         && (node == master.current() ? !node.info().isReplica() : hasCopiedMaster(node, closing))) {
       save(closing, position.get());
       if (node != master.current() || !node.info().attached().isEmpty()) {
-        master.stock.closing = Optional.empty();
+        master.stock.endClosing();
       }
     }
   }
@@ -218,6 +217,6 @@ record Histories(MonitoredMaster master) {
   }
 
   private StockMemory memory() {
-    return master.stock.memory;
+    return master.stock.memory();
   }
 }

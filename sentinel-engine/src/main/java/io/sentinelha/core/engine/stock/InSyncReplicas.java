@@ -7,7 +7,7 @@ import io.sentinelha.core.engine.Timings;
 import io.sentinelha.core.engine.context.EngineContext;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MonitoredMaster;
-import io.sentinelha.core.engine.model.StockState;
+import io.sentinelha.core.engine.model.ReplicaPresence;
 import io.sentinelha.quorum.history.ReplicationPosition;
 import io.sentinelha.quorum.stock.ReplicaSetChange;
 import io.sentinelha.quorum.stock.ServerSet;
@@ -15,12 +15,10 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Judges which replica set the group should have. The master's INFO shows who leaves, so a member
@@ -46,45 +44,37 @@ record InSyncReplicas(EngineContext ctx, MonitoredMaster master) {
     info.replication().attached().synchronizing().forEach(acknowledging::remove);
     info.replication().attached().silent().forEach(acknowledging::remove);
     acknowledging.replaceAll(master.topology::canonicalAddress);
-    StockState state = master.stock;
-    Stream.of(state.absentSince, state.sharedSince, state.joinTargets)
-        .forEach(map -> map.keySet().removeIf(at -> !master.topology.has(at)));
+    ReplicaPresence presence = master.stock.presence;
+    presence.retain(master.topology::has);
     ServerSet members = new ReplicaSets(ctx, master).confirming();
     for (DataNode node : master.nodes()) {
       int connections = Collections.frequency(acknowledging, node.address);
       boolean isAbsent = node != master.current() && (connections != 1 || lacksWrites(node));
-      note(state.absentSince, node, isAbsent);
-      note(state.sharedSince, node, isAbsent && connections > 1);
+      presence.listed(node.address, isAbsent, connections, ctx.now);
       if (isAbsent || members.contains(ReplicaSets.name(node))) {
-        state.joinTargets.remove(node.address);
+        presence.notJoining(node.address);
       } else {
         awaitCatchUp(node);
       }
     }
   }
 
-  private void note(Map<Endpoint, Long> since, DataNode node, boolean holds) {
-    if (holds) {
-      since.putIfAbsent(node.address, ctx.now);
-    } else {
-      since.remove(node.address);
-    }
-  }
-
-  /** Keeps the first position in each history, since a busy replica never has the latest one. */
   private void awaitCatchUp(DataNode node) {
     Histories.position(master.current())
-        .ifPresent(now ->
-            master.stock.joinTargets.merge(
-                node.address, now, (first, next) -> first.id().equals(next.id()) ? first : next));
+        .ifPresent(now -> master.stock.presence.joining(node.address, now));
     if (!hasCaughtUp(node)) {
       node.scheduleInfo();
     }
   }
 
   private boolean hasCaughtUp(DataNode node) {
-    ReplicationPosition target = master.stock.joinTargets.get(node.address);
-    return target != null && node.isReachable() && hasReached(node, target);
+    return node.isReachable()
+        && master
+            .stock
+            .presence
+            .joinTarget(node.address)
+            .filter(target -> hasReached(node, target))
+            .isPresent();
   }
 
   /** By the replica's own INFO. */
@@ -103,7 +93,7 @@ record InSyncReplicas(EngineContext ctx, MonitoredMaster master) {
   /** The replicas that have the master's writes, whether or not they are members. */
   List<DataNode> all() {
     return master.nodes().stream()
-        .filter(n -> n != master.current() && !master.stock.absentSince.containsKey(n.address))
+        .filter(n -> n != master.current() && !master.stock.presence.isAbsent(n.address))
         .filter(n -> master.current().info().attached().contains(n.address))
         .toList();
   }
@@ -135,7 +125,8 @@ record InSyncReplicas(EngineContext ctx, MonitoredMaster master) {
             .filter(isMember.or(n -> !n.file.awaitsRewrite()))
             .filter(n -> !n.file.isFailing())
             .toList();
-    Set<String> overdue = new HashSet<>(lasting(master.stock.absentSince, absenceLimit()));
+    long readAt = master.current().info().receivedAt();
+    Set<String> overdue = new HashSet<>(master.stock.presence.absentSince(readAt - absenceLimit()));
     present.members().stream().filter(removal::isLeaving).forEach(overdue::add);
     overdue.addAll(names(master.replicas().stream().filter(this::isUnreached).toList()));
     overdue.addAll(names(inSync.stream().filter(n -> n.file.isFailing()).toList()));
@@ -145,7 +136,7 @@ record InSyncReplicas(EngineContext ctx, MonitoredMaster master) {
                 ReplicaSets.name(master.current()),
                 names(complete.size() < confirmations ? inSync : complete),
                 overdue,
-                lasting(master.stock.sharedSince, SHARED_MILLIS))
+                master.stock.presence.sharedSince(readAt - SHARED_MILLIS))
             .wanted(confirmations));
   }
 
@@ -160,14 +151,6 @@ record InSyncReplicas(EngineContext ctx, MonitoredMaster master) {
     return Math.max(SHORTEST_ABSENCE, DOWN_AFTERS_TO_LEAVE * master.settings().downAfterMillis());
   }
 
-  private Set<String> lasting(Map<Endpoint, Long> since, long millis) {
-    long readAt = master.current().info().receivedAt();
-    return since.entrySet().stream()
-        .filter(entry -> readAt - entry.getValue() >= millis)
-        .map(entry -> entry.getKey().toString())
-        .collect(Collectors.toSet());
-  }
-
   private static Set<String> names(List<DataNode> nodes) {
     return nodes.stream().map(ReplicaSets::name).collect(Collectors.toSet());
   }
@@ -179,7 +162,7 @@ record InSyncReplicas(EngineContext ctx, MonitoredMaster master) {
     }
     return master
         .stock
-        .refusal
+        .refusal()
         .filter(refusal -> ctx.now < refusal.at() + REFUSAL_MILLIS)
         .map(refusal ->
             "the master does not let the supervisors list and close connections: "

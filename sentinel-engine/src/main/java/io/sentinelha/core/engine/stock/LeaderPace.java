@@ -14,15 +14,14 @@ record LeaderPace(EngineContext ctx, MonitoredMaster master) {
 
   /** This supervisor has made or adopted a configuration. */
   void configured() {
-    boolean hasVoted = master.votedAt > Math.max(master.stock.configuredAt, ctx.now - timeout());
-    master.stock.attemptMillis = hasVoted ? ctx.now - master.votedAt : 0;
-    master.stock.configuredAt = ctx.now;
+    boolean hasVoted = master.votedAt > Math.max(master.stock.configuredAt(), ctx.now - timeout());
+    master.stock.configured(ctx.now, hasVoted ? ctx.now - master.votedAt : 0);
   }
 
   /** The usual time, or more if the group has just been slow. */
   long atLeast(long usualMillis) {
-    return master.stock.configuredAt > ctx.now - timeout()
-        ? Math.max(usualMillis, Math.min(MARGIN * master.stock.attemptMillis, timeout()))
+    return master.stock.configuredAt() > ctx.now - timeout()
+        ? Math.max(usualMillis, Math.min(MARGIN * master.stock.attemptMillis(), timeout()))
         : usualMillis;
   }
 

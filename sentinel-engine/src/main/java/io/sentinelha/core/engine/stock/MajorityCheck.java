@@ -48,7 +48,7 @@ record MajorityCheck(
                 .filter(vote -> Commit.counts(hasSaved(peer), isForThis(vote)))
                 .filter(vote ->
                     Commit.mayAssignRole(
-                        tick, needsConfiguration ? master.stock.announcedAt : vote.askedAt()))
+                        tick, needsConfiguration ? master.stock.announcedAt() : vote.askedAt()))
                 .isPresent());
   }
 

@@ -15,7 +15,6 @@ import io.sentinelha.quorum.Votes;
 import io.sentinelha.quorum.stock.Vouching;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** Applies the rules of {@link Vouching} to this supervisor. */
 record MasterTrust(EngineContext ctx, MonitoredMaster master) {
@@ -27,45 +26,37 @@ record MasterTrust(EngineContext ctx, MonitoredMaster master) {
       prepareConversion();
       return;
     }
-    Set<StockMemory.Leader> supported = master.stock.supported;
-    master
-        .votes
-        .candidate()
-        .ifPresent(id -> supported.add(new StockMemory.Leader(master.votes.epoch().value(), id)));
-    supported.removeIf(leader ->
-        leader.epoch()
-            < Math.max(
-                master.configEpoch.value(), master.votes.epoch().value() - REMEMBERED_EPOCHS));
-    if (!master.stock.memory.vouches() && Fencing.hasStockServers(master)) {
+    master.stock.voted(
+        master.votes,
+        Math.max(master.configEpoch.value(), master.votes.epoch().value() - REMEMBERED_EPOCHS));
+    if (!master.stock.memory().vouches() && Fencing.hasStockServers(master)) {
       vouch(proposal().isPresent() || isEvident());
     }
   }
 
   /** At a lower level, a failover is not committed, so only a working master is trusted. */
   private void prepareConversion() {
-    master.stock.doubtedAt = ctx.now;
+    master.stock.doubted(ctx.now);
     vouch(
         master.isIdle()
             && !master.isDown()
             && !master.replicas().stream().allMatch(DataNode::isReachable)
             && Vouching.beforeConversion(
-                master.stock.memory.vouches(),
+                master.stock.memory().vouches(),
                 followers().stream().filter(DataNode::isReachable).count(),
                 new ReplicaSets(ctx, master).known()));
   }
 
   /** A summary can arrive before the hello with its configuration, and from any supervisor. */
   void summaryReceived(GroupSummary summary) {
-    if (leaderOf(summary).filter(master.stock.supported::contains).isPresent()) {
-      master.stock.proposal = Optional.of(summary);
-    }
+    leaderOf(summary).ifPresent(by -> master.stock.proposed(summary, by));
   }
 
   /** A peer's memory of the present configuration, if this supervisor has voted for its leader. */
   Optional<StockMemory> proposal() {
     return master
         .stock
-        .proposal
+        .proposal()
         .filter(new PeerReports(master)::namesMaster)
         .filter(summary ->
             leaderOf(summary).filter(by -> by.epoch() == master.configEpoch.value()).isPresent())
@@ -83,7 +74,7 @@ record MasterTrust(EngineContext ctx, MonitoredMaster master) {
   boolean isLeader() {
     return master
         .stock
-        .memory
+        .memory()
         .leader()
         .equals(Optional.of(new StockMemory.Leader(master.configEpoch.value(), ctx.myId)));
   }
@@ -120,7 +111,7 @@ record MasterTrust(EngineContext ctx, MonitoredMaster master) {
   }
 
   private boolean isRead(DataNode node) {
-    return node.infoRequestedAt() >= master.stock.doubtedAt;
+    return node.infoRequestedAt() >= master.stock.doubtedAt();
   }
 
   /** Runs before a peer's configuration is adopted. */
@@ -138,7 +129,7 @@ record MasterTrust(EngineContext ctx, MonitoredMaster master) {
         peer.filter(p -> p.summary.keepsNoReplicaSet()).isPresent()
             && master.votes.equals(new Votes(config, Optional.of(sender)))
             && Fencing.hasStockServers(master);
-    if (Vouching.afterAdoption(master.stock.memory.vouches(), isSame, wasProposed)) {
+    if (Vouching.afterAdoption(master.stock.memory().vouches(), isSame, wasProposed)) {
       vouch(true);
     } else {
       doubt();
@@ -147,10 +138,10 @@ record MasterTrust(EngineContext ctx, MonitoredMaster master) {
 
   void doubt() {
     vouch(false);
-    master.stock.doubtedAt = ctx.now;
+    master.stock.doubted(ctx.now);
   }
 
   void vouch(boolean vouches) {
-    master.remember(master.stock.memory.vouching(vouches));
+    master.remember(master.stock.memory().vouching(vouches));
   }
 }

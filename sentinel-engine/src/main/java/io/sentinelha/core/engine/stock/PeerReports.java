@@ -41,7 +41,7 @@ record PeerReports(MonitoredMaster master) {
   }
 
   private boolean isCertain(Predicate<PeerState> counts) {
-    long vouching = master.countVoters(master.stock.memory.vouches(), counts.and(this::vouches));
+    long vouching = master.countVoters(master.stock.memory().vouches(), counts.and(this::vouches));
     return Vouching.isCertain(vouching, master.voters());
   }
 
@@ -50,7 +50,7 @@ record PeerReports(MonitoredMaster master) {
   }
 
   boolean doesAnyVouch() {
-    return master.stock.memory.vouches() || master.peerStates().stream().anyMatch(this::vouches);
+    return master.stock.memory().vouches() || master.peerStates().stream().anyMatch(this::vouches);
   }
 
   /**
@@ -77,7 +77,7 @@ record PeerReports(MonitoredMaster master) {
 
   private Stream<Optional<ReplicaSetRecord>> memories() {
     return Stream.concat(
-        Stream.of(master.stock.memory.replicaSet()),
+        Stream.of(master.stock.memory().replicaSet()),
         counted()
             .map(peer ->
                 peer.summary

@@ -136,6 +136,6 @@ record Reelection(EngineContext ctx, MonitoredMaster master) {
   }
 
   private long changedAt() {
-    return Math.max(Math.max(master.movedAt, master.stock.reelectedAt), master.votedAt);
+    return Math.max(Math.max(master.movedAt, master.stock.reelectedAt()), master.votedAt);
   }
 }

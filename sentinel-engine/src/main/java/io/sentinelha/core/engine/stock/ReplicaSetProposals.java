@@ -29,11 +29,11 @@ record ReplicaSetProposals(EngineContext ctx, MonitoredMaster master) {
     }
     boolean isUnfinished =
         sets().own().filter(saved -> !saved.isSettled()).isPresent()
-            && master.stock.settling.isEmpty()
+            && master.stock.settling().isEmpty()
             && (new InSyncReplicas(ctx, master).whyMembersStay().isEmpty()
                 || new ReplicaSetSettling(ctx, master).isOnlyRemoval())
             && ctx.isDue(
-                master.stock.configuredAt
+                master.stock.configuredAt()
                     + new LeaderPace(ctx, master).atLeast(Timings.UNATTENDED_SWITCH))
             && new InSyncReplicas(ctx, master).all().size() >= wanted.get().confirmations();
     return isUnfinished
@@ -69,7 +69,7 @@ record ReplicaSetProposals(EngineContext ctx, MonitoredMaster master) {
         && PeerReports.sender(peer)
             .filter(s -> s.configEpoch() == master.configEpoch.value())
             .isPresent()
-        && peer.summary.sentAt() > master.stock.configuredAt + Timings.WATCH_POLL / 2
+        && peer.summary.sentAt() > master.stock.configuredAt() + Timings.WATCH_POLL / 2
         && !peer.summary.isPending();
   }
 
@@ -128,7 +128,7 @@ record ReplicaSetProposals(EngineContext ctx, MonitoredMaster master) {
   /** Accepts a leader's proposal, or forgets the record if not all supervisors would respect it. */
   void run() {
     if (!master.settings().isLossless() || new PeerReports(master).includePeerWithoutReplicaSet()) {
-      master.remember(master.stock.memory.withReplicaSet(Optional.empty()));
+      master.remember(master.stock.memory().withReplicaSet(Optional.empty()));
     } else {
       new MasterTrust(ctx, master)
           .proposal()

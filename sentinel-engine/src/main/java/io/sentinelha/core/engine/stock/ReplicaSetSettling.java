@@ -21,14 +21,16 @@ import java.util.Optional;
 record ReplicaSetSettling(EngineContext ctx, MonitoredMaster master) {
 
   void begin(Epoch epoch, ReplicaSetRecord proposal) {
-    master.stock.settling =
-        Optional.of(new Settling(epoch, Step.MAJORITY, ctx.now, Optional.empty()))
-            .filter(any -> !proposal.isSettled());
+    if (proposal.isSettled()) {
+      master.stock.endSettling();
+    } else {
+      master.stock.beginSettling(epoch, ctx.now);
+    }
   }
 
   void run() {
-    master.stock.settling.ifPresent(this::advance);
-    master.stock.refusal.filter(_ -> master.stock.settling.isEmpty()).ifPresent(this::askAgain);
+    master.stock.settling().ifPresent(this::advance);
+    master.stock.refusal().filter(_ -> master.stock.settling().isEmpty()).ifPresent(this::askAgain);
   }
 
   /** Finds out without an election whether an unfinished change would still be refused. */
@@ -37,7 +39,7 @@ record ReplicaSetSettling(EngineContext ctx, MonitoredMaster master) {
         && ctx.isDue(refusal.at() + InSyncReplicas.REFUSAL_MILLIS / 2)
         && new InSyncReplicas(ctx, master).isMasterWorking()
         && master.current().link.canSend(1)) {
-      master.stock.refusal = Optional.of(new StockState.Refusal(refusal.error(), ctx.now));
+      master.stock.barriersAnswered(Optional.of(refusal.error()), ctx.now);
       master.current().send(new LinkRequest.CloseBarriers());
     }
   }
@@ -45,31 +47,35 @@ record ReplicaSetSettling(EngineContext ctx, MonitoredMaster master) {
   private void advance(Settling settling) {
     DataNode node = master.current();
     Optional<ReplicaSetRecord> proposal =
-        master.stock.memory.replicaSet().filter(saved -> saved.epoch() == settling.epoch().value());
+        master
+            .stock
+            .memory()
+            .replicaSet()
+            .filter(saved -> saved.epoch() == settling.epoch().value());
     if (proposal.isEmpty()
         || !master.configEpoch.equals(settling.epoch())
         || !node.link.isOpenSince(settling.since())
         || ctx.isDue(
             settling.since() + new LeaderPace(ctx, master).atLeast(Timings.UNATTENDED_SWITCH))) {
-      master.stock.settling = Optional.empty(); // Another election completes the change.
+      master.stock.endSettling(); // Another election completes the change.
       return;
     }
     switch (settling.step()) {
-      case MAJORITY -> awaitMajority(settling, proposal.get());
+      case MAJORITY -> awaitMajority(proposal.get());
       case BARRIERS -> {}
       case MASTER -> awaitMaster(settling);
       case REPLICAS -> awaitReplicas(settling.target().orElseThrow(), proposal.get());
     }
   }
 
-  private void awaitMajority(Settling settling, ReplicaSetRecord proposal) {
+  private void awaitMajority(ReplicaSetRecord proposal) {
     if (!(master.failover() instanceof Failover.Committing)
         && new InSyncReplicas(ctx, master).isMasterWorking()
         && master.current().link.canSend(1)
         && master.hasMajority(
             new ReplicaSets(ctx, master).isSaved(), peer -> hasSaved(peer, proposal))) {
       master.current().send(new LinkRequest.CloseBarriers());
-      step(settling, Step.BARRIERS, Optional.empty());
+      master.stock.advanceSettling(Step.BARRIERS, Optional.empty(), ctx.now);
     }
   }
 
@@ -79,14 +85,14 @@ record ReplicaSetSettling(EngineContext ctx, MonitoredMaster master) {
   }
 
   void barriersClosed(DataNode node, Optional<String> error) {
-    master.stock.refusal = error.map(text -> new StockState.Refusal(text, ctx.now));
+    master.stock.barriersAnswered(error, ctx.now);
     master
         .stock
-        .settling
+        .settling()
         .filter(settling -> settling.step() == Step.BARRIERS && node == master.current())
-        .ifPresent(settling -> step(settling, Step.MASTER, Optional.empty()));
+        .ifPresent(_ -> master.stock.advanceSettling(Step.MASTER, Optional.empty(), ctx.now));
     if (error.isPresent() && !isOnlyRemoval()) {
-      master.stock.settling = Optional.empty();
+      master.stock.endSettling();
     }
     master.scheduleEvaluation();
   }
@@ -95,7 +101,7 @@ record ReplicaSetSettling(EngineContext ctx, MonitoredMaster master) {
   boolean isOnlyRemoval() {
     return master
         .stock
-        .memory
+        .memory()
         .replicaSet()
         .filter(saved -> saved.deciding().confirmations() == saved.confirming().confirmations())
         .filter(saved ->
@@ -108,7 +114,8 @@ record ReplicaSetSettling(EngineContext ctx, MonitoredMaster master) {
   private void awaitMaster(Settling settling) {
     DataNode node = master.current();
     if (node.infoNotBefore() > settling.since() && !node.info().isReplica()) {
-      Histories.position(node).ifPresent(at -> step(settling, Step.REPLICAS, Optional.of(at)));
+      Histories.position(node)
+          .ifPresent(at -> master.stock.advanceSettling(Step.REPLICAS, Optional.of(at), ctx.now));
       master.replicas().forEach(DataNode::scheduleInfo);
     } else {
       node.pollInfo(Timings.FASTEST_POLL);
@@ -124,13 +131,9 @@ record ReplicaSetSettling(EngineContext ctx, MonitoredMaster master) {
             .toList();
     if (proposal.maySettle(ReplicaSets.name(master.current()), caughtUp)) {
       new ReplicaSets(ctx, master).save(proposal.settled());
-      master.stock.settling = Optional.empty();
+      master.stock.endSettling();
     } else {
       master.replicas().forEach(n -> n.pollInfo(Timings.DECISION_POLL));
     }
-  }
-
-  private void step(Settling settling, Step next, Optional<ReplicationPosition> target) {
-    master.stock.settling = Optional.of(new Settling(settling.epoch(), next, ctx.now, target));
   }
 }

@@ -88,7 +88,7 @@ record ReplicaSets(EngineContext ctx, MonitoredMaster master) {
 
   void save(ReplicaSetRecord next) {
     ServerSet before = own().map(ReplicaSetRecord::deciding).orElseGet(this::known);
-    master.remember(master.stock.memory.withReplicaSet(Optional.of(next)));
+    master.remember(master.stock.memory().withReplicaSet(Optional.of(next)));
     if (!canonical(before).equals(canonical(next.deciding()))) {
       String members =
           next.deciding().members().stream()
@@ -108,7 +108,7 @@ record ReplicaSets(EngineContext ctx, MonitoredMaster master) {
   }
 
   Optional<ReplicaSetRecord> own() {
-    return master.stock.memory.replicaSet();
+    return master.stock.memory().replicaSet();
   }
 
   static String name(DataNode node) {

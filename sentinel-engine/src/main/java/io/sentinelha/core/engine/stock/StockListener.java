@@ -20,8 +20,9 @@ public record StockListener(EngineContext ctx, MonitoredMaster master) implement
 
   @Override
   public void infoApplied(DataNode node, NodeInfo info, LastInfo before) {
-    master.stock.hasReplicaList |=
-        node == master.node() && !info.replication().attached().all().isEmpty();
+    if (node == master.node() && !info.replication().attached().all().isEmpty()) {
+      master.stock.replicasListed();
+    }
     if (!node.info().isLoading()) {
       node.fence.reported(node.isFenced(), !node.info().isReplica(), master.stock.tick());
     }
@@ -88,14 +89,13 @@ public record StockListener(EngineContext ctx, MonitoredMaster master) implement
   public void movedByLine() {
     new MasterTrust(ctx, master).doubt();
     master.remember(
-        master.stock.memory.withSuccession(Optional.empty()).withLeader(Optional.empty()));
-    master.stock.proposal = Optional.empty();
-    master.stock.stops.clear();
+        master.stock.memory().withSuccession(Optional.empty()).withLeader(Optional.empty()));
+    master.stock.movedByLine();
   }
 
   @Override
   public void nodesRestored() {
-    master.stock.hasReplicaList = true;
+    master.stock.replicasListed();
     new MasterTrust(ctx, master)
         .vouch(Fencing.of(master) == Fencing.REDIS); // The volumes name the last master.
   }
@@ -103,7 +103,7 @@ public record StockListener(EngineContext ctx, MonitoredMaster master) implement
   @Override
   public void duplicateRemoved(Endpoint address) {
     if (master.settings().isLossless()) {
-      master.stock.duplicates.add(address);
+      master.stock.duplicateRemoved(address);
     }
   }
 
@@ -119,7 +119,7 @@ public record StockListener(EngineContext ctx, MonitoredMaster master) implement
     new MasterTrust(ctx, master)
         .proposal()
         .ifPresent(proposal -> {
-          master.remember(master.stock.memory.withLeader(proposal.leader()));
+          master.remember(master.stock.memory().withLeader(proposal.leader()));
           new Histories(master).learn(proposal);
         });
   }

@@ -1,7 +1,6 @@
 package io.sentinelha.core.engine.stock;
 
 import io.sentinelha.core.engine.Endpoint;
-import io.sentinelha.core.engine.EngineTime;
 import io.sentinelha.core.engine.Removal;
 import io.sentinelha.core.engine.StockView;
 import io.sentinelha.core.engine.Timings;
@@ -72,10 +71,9 @@ public final class StockProtocol extends ReplicaOfProtocol {
     return master.isIdle()
         && !new MasterTrust(ctx, master).isLeader()
         && !master.votes.epoch().isAfter(master.configEpoch)
-        && master.stock.configuredAt != EngineTime.NEVER
-        && master.stock.masterSeenAt <= master.stock.configuredAt
+        && master.stock.awaitsMaster()
         && !ctx.isDue(
-            master.stock.configuredAt + new LeaderPace(ctx, master).atLeast(Timings.ROLE_SEEN));
+            master.stock.configuredAt() + new LeaderPace(ctx, master).atLeast(Timings.ROLE_SEEN));
   }
 
   @Override
@@ -104,7 +102,7 @@ public final class StockProtocol extends ReplicaOfProtocol {
             new PeerReports(master).mayBeCertain(),
             replicas.whyMembersStay(),
             facts.flatMap(now -> verdicts.waitOf(new Successor(now).decide(), now)),
-            master.stock.memory,
+            master.stock.memory(),
             FileRepair.untrustedFiles(ctx, master)));
   }
 

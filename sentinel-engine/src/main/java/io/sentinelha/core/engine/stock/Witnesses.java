@@ -103,7 +103,7 @@ record Witnesses(MonitoredMaster master) {
   }
 
   private boolean isSaved(DataNode node) {
-    return master.stock.memory.witnesses().contains(node.info().runId());
+    return master.stock.memory().witnesses().contains(node.info().runId());
   }
 
   private static Link link(LastInfo info) {
