@@ -47,25 +47,16 @@ replace_chart() {
   helm upgrade cache "$chart" --reuse-values --set sentinel.image.tag=local
 }
 
-maxmemory() { client redis-0 config get maxmemory | tail -n 1; }
-
 upgrade() {
-  if [ "${FROM:-}" != 1.2.0 ]; then
-    install_released "${FROM:-1.3.0}" && under_writes planned replace_chart
-    return
-  fi
-  install_released 1.2.0 --set "$backups,replica.resources.limits.memory=500Mi" && create_backup_volume &&
+  install_released 1.5.0 --set "$backups" && create_backup_volume &&
     save_version 1 && under_writes planned replace_chart &&
     client proxy set version 2 && restores_version 1 restore-latest &&
-    save_version 3 && client proxy set version 4 && restores_version 3 cache-restore-latest &&
-    helm upgrade cache "$chart" --reuse-values && await_pods && [ "$(maxmemory)" = 0 ] &&
-    passed "restored a backup from before the upgrade and one from after it, and set no maxmemory"
+    passed "restored a backup from before the upgrade"
 }
 
-# The manual's steps in "Back to 1.3.0", and then a failover under that release.
+# The manual's steps in "Go back to 1.5.0", and then a failover under that release.
 rollback() {
-  [ "$level" = guarded ] || { echo "This scenario needs the level guarded." && return 1; }
-  install_released 1.3.0 && under_writes planned replace_chart &&
+  install_released 1.5.0 && under_writes planned replace_chart &&
     under_writes planned helm rollback cache 1 && under_writes failure kill_master
 }
 

@@ -74,7 +74,7 @@ roll_back_both() {
 install_both() { provide_supervisors && create_tenant && group install && await_pods; }
 
 upgrade_shared() {
-  remove_releases && provide_released 1.3.0 &&
-    chart=$KUBE_STATE/released-1.3.0/$chart values=$values,sentinel.image.tag=1.3.0 install_both &&
+  remove_releases && provide_released 1.5.0 &&
+    chart=$KUBE_STATE/released-1.5.0/$chart values=$values,sentinel.image.tag=1.5.0 install_both &&
     under_writes planned upgrade_both && under_writes planned roll_back_both
 }

@@ -1,5 +1,4 @@
 #!/bin/bash
-# A running pod of chart 1.2.0 gets these scripts but keeps its variables and volumes.
 # shellcheck disable=SC2034
 config=${CONFIG_DIR:-/config} data=${DATA_DIR:-/data} record=${DATA_DIR:-/data}/last-master
 if [ -e "$config/supervisors" ]; then list=$config/supervisors; else list=/supervisors/supervisors; fi
@@ -18,10 +17,9 @@ sentinel_at() { call "$1" 26379 sentinel "$2" "$MASTER_SET" "${@:3}"; }
 identity() { if [[ $1 == *[a-z]* && ! $SHARED_SUPERVISORS ]]; then echo "${1%%.*}"; else echo "$1"; fi; }
 is_own_pod() { [[ ! $SHARED_SUPERVISORS || $1 == "${POD%-*}"-+([0-9])."${OWN_NAME#*.}" ]]; }
 
-# question SUPERVISOR SUBCOMMAND [ARGUMENT...]: sets $reply. Release 1.3.0 takes no $report of a volume, and no $position.
+# question SUPERVISOR SUBCOMMAND [ARGUMENT...]: sets $reply. It passes on any $report of a volume, and its $position.
 question() {
-  reply=$(sentinel_at "$1" "$2" "$(identity "$OWN_NAME"):6379" "${@:3}" ${report:+"${position[@]}" volume "$report"} 2>&1) && return
-  [[ ${report:-} && $reply == *'syntax error'* ]] && has_old_supervisor=yes && report='' question "$@"
+  reply=$(sentinel_at "$1" "$2" "$(identity "$OWN_NAME"):6379" "${@:3}" ${report:+"${position[@]}" volume "$report"} 2>&1)
 }
 
 # ask SUBCOMMAND [ARGUMENT...]: puts a question about this pod to each supervisor, and sets $replies.

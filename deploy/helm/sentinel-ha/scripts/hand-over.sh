@@ -5,10 +5,6 @@
 # A pod that still waits for its role has nothing to hand over.
 [ ! -s "$waiting" ] || exit 0
 until WAIT=6 ask prepare-stop waited $SECONDS; do
-  # Supervisors of release 1.1.0 know only the switchover itself.
-  for supervisor in "${supervisors[@]}"; do
-    if [[ $replies == *'nknown subcommand'* && $(own_server role) == master* ]]; then WAIT=12 sentinel_at "$supervisor" switchover; fi
-  done
   # Without a majority, the other pods are probably stopping too, and the server must get to save.
   running=0
   while read -r _ reply; do

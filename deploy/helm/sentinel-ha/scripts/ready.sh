@@ -5,7 +5,7 @@
 # The bundled server's image has no client, so the probe asks whether an empty one may start.
 if [[ $server_kind == bundled && -s $waiting ]]; then
   read_files
-  if ask_role start-role || [[ $has_old_supervisor ]]; then : >"$waiting"; else echo "$replies" >"$waiting.new" && mv "$waiting.new" "$waiting"; fi
+  if ask_role start-role; then : >"$waiting"; else echo "$replies" >"$waiting.new" && mv "$waiting.new" "$waiting"; fi
   echo "$replies" && exit 1
 fi
 probe || exit 1

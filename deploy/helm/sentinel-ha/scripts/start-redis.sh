@@ -1,6 +1,6 @@
 #!/bin/bash
 # start-redis.sh [MODULE-DIRECTORY]: starts a stock server in the role that a majority of the supervisors give it.
-trap exit TERM # A first process, as in the pods of earlier charts, would ignore it.
+trap exit TERM # As a container's first process, it would ignore the signal.
 # shellcheck source=deploy/helm/sentinel-ha/scripts/volume.sh
 . "${0%/*}/volume.sh"
 read_files
@@ -25,8 +25,6 @@ until ask_role start-role waited $SECONDS ${empty:+"$empty"} && [[ $answer =~ ma
     failover) sentinel_at "$witness" failover ;;
     outdated)
       [ "$replies" = "${shown:-}" ] || echo "The supervisors have lost their state: $last_master was the master in epoch $last_epoch. Run 'bash /config/remind.sh' in the data pod with the highest epoch in $record."
-      # Supervisors of 1.3.0 need that when a group is installed again. The delay lets pod 0 start if it was a later master.
-      if [[ $SHARED_SUPERVISORS && ! $group_mode && $last_master == "$OWN_NAME" && $files ]] && ((++outdated % 11 == 0)); then bash "${0%/*}/remind.sh"; fi
       ;;
     *) [ "$replies" = "${shown:-}" ] || echo "Waiting for a role from a majority of the supervisors:"$'\n'"$replies" ;;
   esac

@@ -161,9 +161,6 @@ server: {{ if include "ha.isBundled" $root }}bundled{{ else if include "ha.isLos
 {{- else if eq (last .) "sentinel" -}}
 sentinel.conf: | {{- include "ha.sentinelConf" $root | nindent 2 }}
 sentinel-pod.conf: | {{- include "ha.sentinelPodConf" $root | nindent 2 }}
-{{- if include "ha.signsHellos" $root }}
-hello-probe.conf: sentinel hello-secret only-tests-whether-the-image-knows-this
-{{- end }}
 {{- if include "ha.tlsSecret" $root }}
 tls.profile: |
   cacert /tls/ca.crt

@@ -110,11 +110,6 @@ defaults of an older chart, so a value that was added later may be absent with i
 {{ if regexMatch "(?im)^ *cluster[.]discovery +.?k8s" (default "" .Values.sentinel.configuration) }}true{{ end }}
 {{- end }}
 
-{{/* Whether the tag names a release that rejects hello-secret. For other images, the start script finds out. */}}
-{{- define "ha.predatesSignedHellos" -}}
-{{ if regexMatch "^v?1[.](2[.][0-9]+|3[.]0)$" (toString .Values.sentinel.image.tag) }}true{{ end }}
-{{- end }}
-
 {{/*
 Whether every pod gets the same cluster-secret. Without lookups, each rendering generates another.
 A cluster cannot work with that, so it must have a way to keep the Secret.
@@ -130,7 +125,7 @@ supervisors that know each other also exchange hellos directly, where their logi
 {{- define "ha.signsHellos" -}}
 {{- $hasOwnSecret := regexMatch "(?im)^[ \t]*(sentinel[ \t]+)?hello-secret[ \t]" (default "" .Values.sentinel.configuration) -}}
 {{- $hasSecret := or (include "ha.keepsTokens" .) .Values.auth.enabled -}}
-{{ if and $hasSecret (not (or $hasOwnSecret (include "ha.predatesSignedHellos" .))) }}true{{ end }}
+{{ if and $hasSecret (not $hasOwnSecret) }}true{{ end }}
 {{- end }}
 
 {{/*
@@ -167,7 +162,6 @@ place serves the supervisors' password for each other, with which a client could
 {{- if and (include "ha.isLossless" .) (not (include "ha.isBundled" .)) -}}
 {{- if eq .Values.writeSafety "linearizable" }}{{ fail "writeSafety linearizable needs the bundled server: remove server=stock, or choose lossless" }}{{ end -}}
 {{- if not (include "ha.hasProxy" .) }}{{ fail "writeSafety lossless with server=stock needs proxy.enabled, because the proxies confirm the writes" }}{{ end -}}
-{{- if include "ha.predatesSignedHellos" . }}{{ fail "writeSafety lossless with server=stock needs a sentinel.image.tag later than 1.3.0: remove the tag, or raise it" }}{{ end -}}
 true
 {{- end -}}
 {{- end }}
@@ -213,11 +207,8 @@ imagePullPolicy: {{ .Values.image.pullPolicy }}
 {{- if regexMatch "bitnami[a-z]*/(redis|valkey)-sentinel$" .Values.sentinel.image.repository -}}
 {{- fail "sentinel.image is Bitnami's Sentinel, which cannot run this chart's supervisors: name the image of Sentinel HA, and remove the tag" -}}
 {{- end -}}
-{{- if regexMatch "^(0[.]2|1[.][01])[.][0-9]+$" $tag -}}
-{{- fail (printf "sentinel.image.tag is %s, but this chart's data pods need supervisors of 1.2.0 or later: remove the tag, or raise it" $tag) -}}
-{{- end -}}
-{{- if and (regexMatch "^1[.]2[.][0-9]+$" $tag) (or (include "ha.isLossless" .) (include "ha.hasLink" .) (include "ha.isShared" .)) -}}
-{{- fail (printf "sentinel.image.tag is %s, but a lossless group, a standby and shared supervisors need 1.3.0 or later: remove the tag, or raise it" $tag) -}}
+{{- if regexMatch "^v?(0[.][12]|1[.][0-4])[.][0-9]+$" $tag -}}
+{{- fail (printf "sentinel.image.tag is %s, but this chart needs 1.5.0 or later: remove the tag, or raise it" $tag) -}}
 {{- end -}}
 image: "{{ include "ha.repository" (list . .Values.sentinel.image.repository) }}:{{ $tag }}{{ with .Values.sentinel.image.digest }}@{{ . }}{{ end }}"
 imagePullPolicy: {{ .Values.sentinel.image.pullPolicy }}

@@ -17,7 +17,7 @@
 {{- if regexMatch "[.]conf$|^persistence$" $file }}{{ $_ := set $files $file $text }}{{ end }}
 {{- end }}
 {{- end }}
-# For jobs, and for pods of chart 1.2.0 or earlier, which have no ConfigMap of their revision.
+# For jobs, which have no ConfigMap of their revision.
 apiVersion: v1
 kind: ConfigMap
 {{ include "ha.metadata" (dict "root" . "name" (include "ha.configMap" .) "annotations" (dict "sentinelha.io/maxmemory-percent" (include "ha.maxmemoryPercent" .) "sentinelha.io/min-replicas" (include "ha.autoMinReplicas" .))) }}

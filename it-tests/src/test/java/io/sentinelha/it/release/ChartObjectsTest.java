@@ -188,7 +188,6 @@ final class ChartObjectsTest {
           replica: {enabled: false}                                           | cache-tokens
           standby: {enabled: true, source: {server: "old:6379"}}              | login
           auth: {existingTokenSecret: mine}                                   | mine
-          sentinel: {image: {tag: 1.3.0}}                                     |
           sentinel: {configuration: sentinel hello-secret 0123456789abcdefgh} |
           """)
   void onlySupervisorsThatCanUseItGetTheSecretForHellos(String values, @Nullable String secret)

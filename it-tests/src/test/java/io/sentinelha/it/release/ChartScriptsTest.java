@@ -355,7 +355,7 @@ final class ChartScriptsTest {
   }
 
   private String runWithStub(String values, String variables, String script) throws IOException {
-    stub("sentinel", "[ \"$1\" != check-config ] || exec echo \"$CHECKED\"; echo \"$@\"; cat");
+    stub("sentinel", "echo \"$@\"; cat");
     for (var file : Chart.files(Chart.render(directory, "4shop", values)).entrySet()) {
       Files.writeString(directory.resolve(file.getKey()), file.getValue());
     }
@@ -393,8 +393,7 @@ final class ChartScriptsTest {
         """
         case "$REDISCLI_AUTH $*" in
           "own "*" info") echo run_id:abc ;;
-          *" volume "*) echo ERR syntax error; exit 1 ;;
-          "theirs "*" is-ready m cache-redis-1.shop.svc:6379 abc") echo replica 1 cache-redis-0.%s.svc 6379 ;;
+          "theirs "*" is-ready m cache-redis-1.shop.svc:6379 abc "*) echo replica 1 cache-redis-0.%s.svc 6379 ;;
           *) exit 1 ;;
         esac
         """
@@ -446,15 +445,10 @@ final class ChartScriptsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    HELLO_SECRET + "\\r, valid, true",
-    HELLO_SECRET + ", hello-secret is not a known directive, false",
-    "short, valid, false",
-    "'', valid, false"
-  })
-  void aSupervisorGetsTheHelloSecretOnlyIfItCanStartWithIt(
-      String secret, String check, boolean isGiven) throws IOException {
-    String variables = "HELLO_SECRET=$(printf '%s') CHECKED='%s'".formatted(secret, check);
+  @CsvSource({HELLO_SECRET + "\\r, true", "short, false", "'', false"})
+  void aSupervisorGetsTheHelloSecretOnlyIfItCanStartWithIt(String secret, boolean isGiven)
+      throws IOException {
+    String variables = "HELLO_SECRET=$(printf '%s')".formatted(secret);
 
     String output = runWithStub(variables, "start-sentinel.sh 2>&1");
 

@@ -41,8 +41,7 @@ final class ChartValuesTest {
           auth: {enabled: false, users: [{name: a, rules: +get, existingSecret: s}]} | needs auth.enabled
           {auth: {existingUsersSecret: s}, commonConfiguration: aclfile /x} | cannot be combined
           backup: {enabled: true}                    | needs backup.volume
-          sentinel: {image: {tag: 1.1.0}}            | 1.2.0 or later
-          {writeSafety: lossless, sentinel: {image: {tag: 1.2.0}}} | 1.3.0 or later
+          sentinel: {image: {tag: 1.4.0}}            | 1.5.0 or later
           auth: {users: [{name: peer, rules: +get, existingSecret: s}]} | is reserved
           sentinel: {replicaCount: 0}                | no failover could start
           replica: {readinessProbe: {enabled: false}} | cannot be turned off
@@ -62,7 +61,6 @@ final class ChartValuesTest {
           server: bundled                            | needs writeSafety lossless
           {server: stock, writeSafety: linearizable} | needs the bundled server
           {server: stock, writeSafety: lossless, proxy: {enabled: false}} | needs proxy.enabled
-          {server: stock, writeSafety: lossless, sentinel: {image: {tag: 1.3.0}}} | later than 1.3.0
           proxy: {replicas: 2}                       | replicas
           proxy: {replicaCount: null}                | --reset-then-reuse-values
           """)

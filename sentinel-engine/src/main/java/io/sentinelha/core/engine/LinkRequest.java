@@ -211,9 +211,9 @@ public sealed interface LinkRequest
       implements LinkRequest {}
 
   /**
-   * Fence a server of a release without promises: it stops replicating, so that its INFO stays
-   * valid. Or lift the fence, unless it has a later epoch; a waiting replica then connects at once.
-   * This and the next five requests are answered by {@code ProtocolAnswered}.
+   * Fence a server that has made no promise: it stops replicating, so that its INFO stays valid. Or
+   * lift the fence, unless it has a later epoch; a waiting replica then connects at once. This and
+   * the next five requests are answered by {@code ProtocolAnswered}.
    *
    * @param fenced true to fence, false to lift the fence
    */

@@ -67,7 +67,6 @@ final class ImitatedPod {
     directory = cluster.directory.resolve(name);
     containers = release.pod(component).path("containers");
     files = release.filesOf(release.pod(component));
-    files.remove("hello-probe.conf"); // It costs a JVM to learn which release the image is.
     prefix = cluster.network.enter(host);
     for (String mount : List.of("config", "data", "tokens", "tmp")) {
       Files.createDirectories(directory.resolve(mount));

@@ -7,8 +7,9 @@ import java.util.function.LongSupplier;
 
 /**
  * A replica's side of sync-replicas without promises: the fence, the rank, and the refusal to copy
- * a master that lost writes. It is the whole protocol of release 0.2. {@link RoleManager} and
- * {@link MasterLinkManager} report what happens to the role and the link.
+ * a master that lost writes. It protects a server without supervisors, and a lossless group before
+ * its first election. {@link RoleManager} and {@link MasterLinkManager} report what happens to the
+ * role and the link.
  */
 public final class UnmanagedProtocol {
 

@@ -187,7 +187,7 @@ final class ServerViews {
 
   /**
    * A node's last INFO as a promise. Before its first promise a server is a witness if it has a
-   * rank, or if it has data and is of a release without ranks.
+   * rank, or if it has data and no server has a rank.
    */
   static Report promise(MonitoredMaster master, DataNode node, Term term, List<Member> known) {
     Report last = node.info().report().orElseThrow();

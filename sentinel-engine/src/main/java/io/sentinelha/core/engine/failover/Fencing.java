@@ -16,7 +16,10 @@ public enum Fencing {
   NONE,
   /** The replicas of a lossless group with Redis or Valkey servers are detached. */
   REDIS,
-  /** By REPLICATION FENCE, because some bundled servers are of a release without promises. */
+  /**
+   * By REPLICATION FENCE, before the first election, while a bundled server lacks sync-replicas. It
+   * may have no rank, so its promise would not count.
+   */
   FENCE_COMMAND,
   PROMISES;
 
