@@ -3,7 +3,6 @@ package io.sentinelha.resp.file;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.sentinelha.resp.lines.ConfigLines;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -83,14 +82,12 @@ public final class BoundedFiles {
   }
 
   private static String decode(byte[] content, String name) throws IOException {
-    if (ConfigLines.isUtf16(content)) {
-      throw new FileSystemException(name, null, "it is UTF-16: save it as UTF-8");
-    }
     try {
       String text = UTF_8.newDecoder().decode(ByteBuffer.wrap(content)).toString();
       return text.startsWith("\uFEFF") ? text.substring(1) : text;
     } catch (CharacterCodingException e) {
-      throw new FileSystemException(name, null, "it is not UTF-8: save it in that encoding");
+      throw new FileSystemException(
+          name, null, "it is not UTF-8, but perhaps UTF-16 or Latin-1: save it as UTF-8");
     }
   }
 }

@@ -106,7 +106,7 @@ public final class ConfigLines {
   }
 
   /** Whether text begins like UTF-16, with or without a byte order mark. */
-  public static boolean isUtf16(byte[] content) {
+  private static boolean isUtf16(byte[] content) {
     if (content.length < 2) {
       return false;
     }
