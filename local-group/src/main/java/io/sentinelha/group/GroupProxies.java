@@ -1,7 +1,7 @@
 package io.sentinelha.group;
 
-import io.sentinelha.proxy.ProxyConfig;
 import io.sentinelha.proxy.ProxyServer;
+import io.sentinelha.proxy.config.ProxyConfig;
 import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;

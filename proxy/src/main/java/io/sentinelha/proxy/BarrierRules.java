@@ -1,5 +1,6 @@
 package io.sentinelha.proxy;
 
+import io.sentinelha.proxy.config.MasterSection;
 import io.sentinelha.proxy.routing.Confirmers;
 import io.sentinelha.proxy.routing.Confirmers.AnyReplica;
 import io.sentinelha.proxy.routing.Confirmers.Members;

@@ -8,6 +8,8 @@ import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.nio.NioChannelOption;
 import io.netty.channel.unix.UnixChannelOption;
+import io.sentinelha.proxy.config.MasterSection;
+import io.sentinelha.proxy.config.ProxyConfig;
 import io.sentinelha.proxy.link.LinkSession;
 import io.sentinelha.proxy.net.Channels;
 import io.sentinelha.proxy.session.SessionEffects.Incident;

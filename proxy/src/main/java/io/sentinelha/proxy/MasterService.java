@@ -5,6 +5,8 @@ import static java.util.Objects.requireNonNull;
 import io.netty.channel.EventLoop;
 import io.netty.handler.ssl.SslContext;
 import io.sentinelha.proxy.ServerProblems.Kind;
+import io.sentinelha.proxy.config.MasterSection;
+import io.sentinelha.proxy.config.ProxyConfig;
 import io.sentinelha.proxy.link.StandbyLink;
 import io.sentinelha.proxy.routing.Backend;
 import io.sentinelha.proxy.routing.HostPort;

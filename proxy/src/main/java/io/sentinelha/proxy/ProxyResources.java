@@ -11,6 +11,8 @@ import io.netty.channel.IoEventLoopGroup;
 import io.netty.channel.RecvByteBufAllocator;
 import io.netty.handler.ssl.SslContext;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.sentinelha.proxy.config.ClientLimit;
+import io.sentinelha.proxy.config.ProxyConfig;
 import io.sentinelha.proxy.net.ChosenAddresses;
 import io.sentinelha.proxy.net.Transport;
 import io.sentinelha.proxy.routing.HostPort;

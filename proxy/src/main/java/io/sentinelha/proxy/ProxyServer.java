@@ -1,5 +1,9 @@
 package io.sentinelha.proxy;
 
+import io.sentinelha.proxy.config.ConfigReload;
+import io.sentinelha.proxy.config.MasterSection;
+import io.sentinelha.proxy.config.ProxyConfig;
+import io.sentinelha.proxy.config.ProxyConfigException;
 import io.sentinelha.resp.server.ListenException;
 import java.nio.file.Path;
 import java.util.List;

@@ -3,6 +3,7 @@ package io.sentinelha.proxy;
 import io.netty.channel.EventLoop;
 import io.sentinelha.proxy.ConfirmationRounds.Outcome;
 import io.sentinelha.proxy.ServerProblems.Kind;
+import io.sentinelha.proxy.config.MasterSection;
 import io.sentinelha.proxy.routing.Backend;
 import io.sentinelha.proxy.routing.Confirmers;
 import io.sentinelha.proxy.routing.Confirmers.AnyReplica;

@@ -1,5 +1,6 @@
 package io.sentinelha.proxy;
 
+import io.sentinelha.proxy.config.MasterSection;
 import io.sentinelha.resp.server.ListenException;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.netty.util.NetUtil;
+import io.sentinelha.proxy.config.ProxyConfig;
 import io.sentinelha.resp.server.ListenException;
 import java.io.IOException;
 import java.net.InetAddress;

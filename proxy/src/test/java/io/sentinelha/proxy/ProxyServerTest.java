@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.sentinelha.proxy.config.ProxyConfig;
 import io.sentinelha.resp.client.RespClient;
 import io.sentinelha.testkit.FreePorts;
 import io.sentinelha.testkit.TestAuthority;

@@ -3,7 +3,7 @@ package io.sentinelha.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.acl.StandardUser;
-import io.sentinelha.proxy.ProxyConfig;
+import io.sentinelha.proxy.config.ProxyConfig;
 import io.sentinelha.testkit.NeedsLinux;
 import io.sentinelha.testkit.TestResources;
 import java.io.IOException;
@@ -96,7 +96,7 @@ final class InitTest {
 
     assertThat(read("f.test/sentinel.conf")).doesNotContain("min-replicas-to-write");
     assertThat(read("f.test/proxy.conf")).contains("wait-replicas 1");
-    assertThat(read("group.properties")).contains("format=3");
+    assertThat(read("group.properties")).contains("format=4");
   }
 
   @Test
@@ -273,7 +273,7 @@ final class InitTest {
             "masterauth " + Files.readString(released.resolve("secrets/replication")),
             "user default off ~* &* +@all")
         .doesNotContain("user monitor");
-    assertThat(read("group.properties")).contains("format=2", "hosts=a.test,b.test,c.test,d.test");
+    assertThat(read("group.properties")).contains("format=4", "hosts=a.test,b.test,c.test,d.test");
   }
 
   @Test
@@ -289,7 +289,7 @@ final class InitTest {
             "masterauth " + Files.readString(released.resolve("secrets/replication")),
             "user monitor");
     assertThat(read("d.test/sentinel.conf")).doesNotContain("hello-secret");
-    assertThat(read("group.properties")).contains("format=2", "hosts=a.test,b.test,c.test,d.test");
+    assertThat(read("group.properties")).contains("format=4", "hosts=a.test,b.test,c.test,d.test");
   }
 
   @Test
@@ -305,7 +305,7 @@ final class InitTest {
             "sentinel hello-secret " + Files.readString(released.resolve("secrets/hello-secret")),
             "sentinel write-safety mymaster lossless");
     assertThat(read("d.test/proxy.conf")).contains("wait-replicas 1");
-    assertThat(read("group.properties")).contains("format=3", "hosts=a.test,b.test,c.test,d.test");
+    assertThat(read("group.properties")).contains("format=4", "hosts=a.test,b.test,c.test,d.test");
   }
 
   @Test

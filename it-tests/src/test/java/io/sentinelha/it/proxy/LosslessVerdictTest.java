@@ -11,7 +11,7 @@ import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.it.CheckedCommand;
 import io.sentinelha.it.Cli;
 import io.sentinelha.it.Product;
-import io.sentinelha.proxy.ProxyConfig;
+import io.sentinelha.proxy.config.ProxyConfig;
 import io.sentinelha.resp.client.RespClient;
 import io.sentinelha.testkit.SharesCores;
 import java.io.IOException;

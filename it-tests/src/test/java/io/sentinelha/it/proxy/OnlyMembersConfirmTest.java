@@ -13,7 +13,7 @@ import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.Product;
 import io.sentinelha.it.Resources;
-import io.sentinelha.proxy.ProxyConfig;
+import io.sentinelha.proxy.config.ProxyConfig;
 import io.sentinelha.quorum.stock.BarrierName;
 import io.sentinelha.resp.client.RespClient;
 import io.sentinelha.testkit.SharesCores;

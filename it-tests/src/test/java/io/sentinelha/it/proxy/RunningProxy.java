@@ -4,10 +4,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.sentinelha.group.LocalGroup;
 import io.sentinelha.group.Node;
-import io.sentinelha.proxy.ProxyConfig;
-import io.sentinelha.proxy.ProxyConfigException;
 import io.sentinelha.proxy.ProxyServer;
 import io.sentinelha.proxy.ProxyStatus;
+import io.sentinelha.proxy.config.ProxyConfig;
+import io.sentinelha.proxy.config.ProxyConfigException;
 import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
 import io.sentinelha.testkit.FreePorts;

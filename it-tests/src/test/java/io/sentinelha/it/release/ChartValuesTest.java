@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sentinelha.core.acl.StandardUser;
 import io.sentinelha.it.CheckedCommand;
-import io.sentinelha.proxy.ProxyConfig;
+import io.sentinelha.proxy.config.ProxyConfig;
 import io.sentinelha.testkit.SharesCores;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package io.sentinelha.cli.check;
 
 import io.sentinelha.core.config.SentinelConfig;
-import io.sentinelha.proxy.ProxyConfig;
-import io.sentinelha.proxy.ProxyConfigException;
+import io.sentinelha.proxy.config.ProxyConfig;
+import io.sentinelha.proxy.config.ProxyConfigException;
 import io.sentinelha.resp.lines.ConfigLines;
 import io.sentinelha.resp.lines.ConfigLint;
 import io.sentinelha.resp.lines.ConfigTokens;

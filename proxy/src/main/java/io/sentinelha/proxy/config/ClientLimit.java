@@ -1,4 +1,4 @@
-package io.sentinelha.proxy;
+package io.sentinelha.proxy.config;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
@@ -6,7 +6,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Lowers {@code maxclients} to what the limit on open files allows, as Redis does. */
-final class ClientLimit {
+public final class ClientLimit {
   private static final Logger log = LoggerFactory.getLogger(ClientLimit.class);
 
   /** For the JVM, the event loops and the metrics endpoint. */
@@ -17,7 +17,7 @@ final class ClientLimit {
 
   private ClientLimit() {}
 
-  static long of(ProxyConfig config) {
+  public static long of(ProxyConfig config) {
     return of(
         config,
         ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
@@ -26,7 +26,7 @@ final class ClientLimit {
   }
 
   /** A negative number of files stands for no limit. */
-  static long of(ProxyConfig config, long files) {
+  public static long of(ProxyConfig config, long files) {
     long wanted = config.maxClients.value();
     long reserved = RESERVED_FILES + (long) FILES_PER_MASTER * config.masters.size();
     if (files < 0 || 2 * wanted + reserved <= files) {

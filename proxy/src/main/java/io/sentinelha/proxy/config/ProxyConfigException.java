@@ -1,4 +1,4 @@
-package io.sentinelha.proxy;
+package io.sentinelha.proxy.config;
 
 import java.io.Serial;
 
@@ -6,7 +6,7 @@ import java.io.Serial;
 public final class ProxyConfigException extends Exception {
   @Serial private static final long serialVersionUID = 1L;
 
-  ProxyConfigException(String message) {
+  public ProxyConfigException(String message) {
     super(message, null, false, false);
   }
 }

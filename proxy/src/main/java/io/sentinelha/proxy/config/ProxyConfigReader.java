@@ -1,4 +1,4 @@
-package io.sentinelha.proxy;
+package io.sentinelha.proxy.config;
 
 import static io.sentinelha.resp.lines.SettingLine.COMMAND_LINE;
 

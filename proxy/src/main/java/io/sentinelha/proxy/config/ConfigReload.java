@@ -1,4 +1,4 @@
-package io.sentinelha.proxy;
+package io.sentinelha.proxy.config;
 
 import io.sentinelha.resp.config.Setting;
 import io.sentinelha.resp.config.Settings;
@@ -20,7 +20,7 @@ import java.util.Set;
  * @param removed the names of those that it must stop serving
  * @param refused why other masters cannot be added
  */
-record ConfigReload(
+public record ConfigReload(
     List<String> applied,
     List<String> needRestart,
     List<MasterSection> added,
@@ -47,7 +47,7 @@ record ConfigReload(
   private static final Set<String> FIXED_TLS =
       Set.of("tls-port", "tls-replica-port", "tls-standby-port", "tls-replication");
 
-  static ConfigReload apply(ProxyConfig running, ProxyConfig next) {
+  public static ConfigReload apply(ProxyConfig running, ProxyConfig next) {
     ConfigReload reload =
         new ConfigReload(
             new ArrayList<>(),
@@ -89,7 +89,7 @@ record ConfigReload(
     }
   }
 
-  static String refusal(MasterSection master, String reason) {
+  public static String refusal(MasterSection master, String reason) {
     return "Cannot add the master %s: %s. Correct that, and reload again"
         .formatted(master.name, reason);
   }

@@ -1,4 +1,4 @@
-package io.sentinelha.proxy;
+package io.sentinelha.proxy.config;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 
@@ -18,9 +18,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 /** A proxy's directives. Only {@link ConfigReload} changes them after the start. */
 public final class ProxyConfig {
   final Settings settings = new Settings();
-  final List<MasterSection> masters = new CopyOnWriteArrayList<>();
-  final List<String> warnings = new ArrayList<>();
-  final TlsSettings tls = TlsSettings.declare(settings);
+  public final List<MasterSection> masters = new CopyOnWriteArrayList<>();
+  public final List<String> warnings = new ArrayList<>();
+  public final TlsSettings tls = TlsSettings.declare(settings);
 
   /** Loopback by default: a server's protected mode cannot see the clients behind a proxy. */
   final TextSetting bind = settings.add(TextSetting.words("bind", "127.0.0.1", String::strip));
@@ -28,34 +28,34 @@ public final class ProxyConfig {
   /** Replaces {@code bind} for the ports without TLS, unless it is empty. */
   final TextSetting plainBind = settings.add(TextSetting.words("plain-bind", "", String::strip));
 
-  final TextSetting zone = settings.add(TextSetting.of("zone", ""));
-  final BoolSetting tlsReplication = settings.add(new BoolSetting("tls-replication", false));
-  final BoolSetting reusePort = settings.add(new BoolSetting("reuse-port", false));
+  public final TextSetting zone = settings.add(TextSetting.of("zone", ""));
+  public final BoolSetting tlsReplication = settings.add(new BoolSetting("tls-replication", false));
+  public final BoolSetting reusePort = settings.add(new BoolSetting("reuse-port", false));
   final TextSetting movingHost =
       settings.add(TextSetting.phrase("moving-host", "", ProxyConfig::checkedHost));
   final LongSetting maxClients = settings.add(LongSetting.of("maxclients", 10_000, 1, 10_000_000));
-  final LongSetting tcpKeepAlive =
+  public final LongSetting tcpKeepAlive =
       settings.add(LongSetting.time("tcp-keepalive", 300, 0, Integer.MAX_VALUE, SECONDS));
-  final LongSetting idleTimeout =
+  public final LongSetting idleTimeout =
       settings.add(LongSetting.time("timeout", 0, 0, Integer.MAX_VALUE, SECONDS));
-  final LongSetting ioThreads =
+  public final LongSetting ioThreads =
       settings.add(LongSetting.of("io-threads", defaultThreads(), 1, 128));
-  final LongSetting queryBufferLimit =
+  public final LongSetting queryBufferLimit =
       settings.add(LongSetting.memory("client-query-buffer-limit", 512 << 20, 1 << 20, 1 << 30));
-  final LongSetting maxMemoryClients =
+  public final LongSetting maxMemoryClients =
       settings.add(
           LongSetting.memory(
               "maxmemory-clients",
               PlatformDependent.maxDirectMemory() / 2,
               1 << 20,
               Long.MAX_VALUE));
-  final LongSetting scriptCacheSize =
+  public final LongSetting scriptCacheSize =
       settings.add(LongSetting.memory("script-cache-size", 8 << 20, 0, 1 << 30));
-  final LongSetting shutdownTimeout =
+  public final LongSetting shutdownTimeout =
       settings.add(LongSetting.time("shutdown-timeout", 10, 0, 3600, SECONDS));
   private final LongSetting metricsPort = settings.add(LongSetting.of("metrics-port", 0, 0, 65535));
   private final TextSetting metricsBind = settings.add(TextSetting.of("metrics-bind", "127.0.0.1"));
-  final TextSetting tokenFile = settings.add(TextSetting.of("metrics-token-file", ""));
+  public final TextSetting tokenFile = settings.add(TextSetting.of("metrics-token-file", ""));
   private final TextSetting logFile = settings.add(TextSetting.of("logfile", ""));
   private final TextSetting logFormat =
       settings.add(TextSetting.oneOf("log-format", "legacy", "legacy", "logfmt", "json"));
@@ -92,7 +92,7 @@ public final class ProxyConfig {
   }
 
   /** The addresses of the ports with or without TLS, as in the file. */
-  String bindOf(boolean isTls) {
+  public String bindOf(boolean isTls) {
     return isTls || plainBind.value().isEmpty() ? bind.value() : plainBind.value();
   }
 
@@ -100,7 +100,7 @@ public final class ProxyConfig {
     return BindAddress.parse(List.of(bindOf(false).split(" +")));
   }
 
-  boolean listensWithTls() {
+  public boolean listensWithTls() {
     return masters.stream()
         .anyMatch(m -> m.tlsPort.value() + m.tlsReplicaPort.value() + m.source.tlsPort.value() > 0);
   }
@@ -124,7 +124,7 @@ public final class ProxyConfig {
   }
 
   /** Where a stopping proxy sends the clients of one of its ports, as HOST:PORT. */
-  Optional<String> movingAddress(long port) {
+  public Optional<String> movingAddress(long port) {
     String host = movingHost.value();
     if (host.contains(":")) {
       // The clients of another port would reach the wrong master, role or protocol.

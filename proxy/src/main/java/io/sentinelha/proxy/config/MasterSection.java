@@ -1,4 +1,4 @@
-package io.sentinelha.proxy;
+package io.sentinelha.proxy.config;
 
 import io.sentinelha.proxy.link.SourceSection;
 import io.sentinelha.proxy.net.ServerDirectives;
@@ -14,26 +14,26 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The directives that apply to one master. */
-final class MasterSection {
+public final class MasterSection {
   private static final long DAY_MILLIS = 86_400_000;
 
-  final String name;
+  public final String name;
   final Settings settings = new Settings();
-  final LongSetting port = port("port", 6379);
-  final LongSetting tlsPort = port("tls-port", 0);
-  final LongSetting replicaPort = port("replica-port", 0);
-  final LongSetting tlsReplicaPort = port("tls-replica-port", 0);
-  final LongSetting replicaMaxLag = millis("replica-max-lag", 10_000, 1_000);
+  public final LongSetting port = port("port", 6379);
+  public final LongSetting tlsPort = port("tls-port", 0);
+  public final LongSetting replicaPort = port("replica-port", 0);
+  public final LongSetting tlsReplicaPort = port("tls-replica-port", 0);
+  public final LongSetting replicaMaxLag = millis("replica-max-lag", 10_000, 1_000);
 
   /** 0 while it is unset: it then follows the master's down-after-milliseconds. */
-  final LongSetting holdTimeout = millis("hold-timeout", 0, 100);
+  public final LongSetting holdTimeout = millis("hold-timeout", 0, 100);
 
-  final LongSetting serverTimeout = millis("server-timeout", 10_000, 1_000);
-  final LongSetting waitTimeout = millis("wait-timeout", 2_000, 1);
-  final LongSetting waitReplicas = settings.add(LongSetting.of("wait-replicas", 0, 0, 100));
-  final TextSetting unixSocket = settings.add(TextSetting.of("unixsocket", ""));
-  final TextSetting unixMode = settings.add(TextSetting.fileMode("unixsocketperm"));
-  final SourceSection source = new SourceSection(settings);
+  public final LongSetting serverTimeout = millis("server-timeout", 10_000, 1_000);
+  public final LongSetting waitTimeout = millis("wait-timeout", 2_000, 1);
+  public final LongSetting waitReplicas = settings.add(LongSetting.of("wait-replicas", 0, 0, 100));
+  public final TextSetting unixSocket = settings.add(TextSetting.of("unixsocket", ""));
+  public final TextSetting unixMode = settings.add(TextSetting.fileMode("unixsocketperm"));
+  public final SourceSection source = new SourceSection(settings);
 
   private final TextSetting onFailure =
       settings.add(TextSetting.oneOf("on-failure", "error", "error", "disconnect"));
@@ -58,7 +58,7 @@ final class MasterSection {
     return settings.add(LongSetting.time(directive, value, min, DAY_MILLIS, TimeUnit.MILLISECONDS));
   }
 
-  List<HostPort> supervisors() {
+  public List<HostPort> supervisors() {
     return ServerDirectives.parse(sentinels.value());
   }
 
@@ -82,7 +82,7 @@ final class MasterSection {
   }
 
   /** The address by which supervisors show this proxy to operators. */
-  String addressAt(String host) {
+  public String addressAt(String host) {
     return ports().stream()
         .filter(port -> port.value() != 0)
         .map(port -> new HostPort(host, (int) port.value()).toString())
@@ -99,30 +99,30 @@ final class MasterSection {
     return name + " on " + open + ", sentinels " + sentinels.value();
   }
 
-  boolean disconnectsOnFailure() {
+  public boolean disconnectsOnFailure() {
     return onFailure.value().equals("disconnect");
   }
 
-  OnExecFailure onExecFailure() {
+  public OnExecFailure onExecFailure() {
     return OnExecFailure.of(onExecFailure.value());
   }
 
-  boolean usesReplicas() {
+  public boolean usesReplicas() {
     return replicaPort.value() != 0 || tlsReplicaPort.value() != 0;
   }
 
   /** The AUTH command for supervisors; empty if none is needed. */
-  List<String> supervisorLogin() {
+  public List<String> supervisorLogin() {
     return ServerDirectives.login(sentinelUser, sentinelPass);
   }
 
   /** The AUTH command for the proxy's own server connections. Clients log in for themselves. */
-  List<String> serverLogin() {
+  public List<String> serverLogin() {
     return ServerDirectives.login(masterUser, masterAuth);
   }
 
   /** The user of that login, with one character per byte. */
-  String serverUser() {
+  public String serverUser() {
     List<String> login = serverLogin();
     return login.size() > 2 ? login.get(1) : "default";
   }

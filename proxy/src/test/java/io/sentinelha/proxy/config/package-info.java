@@ -1,0 +1,4 @@
+@NullMarked
+package io.sentinelha.proxy.config;
+
+import org.jspecify.annotations.NullMarked;
