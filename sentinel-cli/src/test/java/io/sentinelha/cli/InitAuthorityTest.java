@@ -58,7 +58,6 @@ final class InitAuthorityTest {
     X509Certificate next = group.certificates("ca.crt").get(1);
     assertMachines(List.of(old, next), old);
     assertThat(next.getSubjectX500Principal()).isNotEqualTo(old.getSubjectX500Principal());
-    assertThat(group.read("group.properties")).contains("format=3");
     group.assertRefused(FINISH + UNCHECKED, SWITCH);
 
     assertThat(group.succeedTwice(SWITCH).out()).contains(FINISH);
@@ -72,7 +71,6 @@ final class InitAuthorityTest {
 
     assertThat(group.succeedTwice(FINISH + UNCHECKED).out()).contains("last step");
     assertMachines(List.of(next), next);
-    assertThat(group.read("group.properties")).contains("format=2");
   }
 
   @Test

@@ -42,7 +42,6 @@ final class InitHelloSecretTest {
     assertThat(group.succeed("--renew " + ADD_MACHINE).out()).contains(TRUST);
     assertLines(group);
     assertThat(lines(group, "d.test")).isEmpty();
-    assertThat(group.read("group.properties")).contains("format=2");
     group.assertRefused(SWITCH, TRUST);
     group.assertRefused(FINISH, TRUST);
 
@@ -50,7 +49,6 @@ final class InitHelloSecretTest {
     String line = "sentinel hello-secret " + group.read("secrets/next-hello-secret").strip();
     assertLines(group, line, "sentinel hello-auth optional");
     assertThat(group.read("a.test/install.sh")).contains("update_hello_secret", "is_master=true");
-    assertThat(group.read("group.properties")).contains("format=3");
     group.succeed(SWITCH);
     assertLines(group, line, "sentinel hello-auth optional");
 
@@ -64,7 +62,6 @@ final class InitHelloSecretTest {
     String printed = group.succeed("--hosts a.test,b.test,c.test --no-tls").out();
     String old = group.read("secrets/hello-secret").strip();
     assertLines(group, "sentinel hello-secret " + old);
-    assertThat(group.read("group.properties")).contains("format=3");
 
     printed += group.succeedTwice(TRUST).out();
     String next = group.read("secrets/next-hello-secret").strip();

@@ -65,7 +65,7 @@ public final class Addresses {
 
   /**
    * A master's addresses for a bundled replica. Its source address is its name in the group, and it
-   * saves none. So IPv4 comes first, as in release 1.4.0, unless the replica does not listen there.
+   * saves none. So IPv4 comes first, unless the replica does not listen there.
    */
   public static List<InetAddress> ofMaster(String host, List<String> bind)
       throws UnknownHostException {

@@ -34,10 +34,6 @@ record GroupDirectory(Path root) {
   private static final String PROFILE = "profile";
   private static final List<String> READABLE_FORMATS = List.of("1", "2", "3", "4");
 
-  /** A release that ignores one of these secrets would write files that the group rejects. */
-  private static final List<String> SECRETS_OF_FORMAT_3 =
-      List.of(NEXT_AUTHORITY, HelloSecret.CURRENT, HelloSecret.NEXT);
-
   /** The entries that no machine's directory may replace. */
   static final List<String> RESERVED = List.of(PLAN, SECRETS, PROFILE, "ca.crt");
 
@@ -133,7 +129,7 @@ record GroupDirectory(Path root) {
         root.resolve(PLAN),
         """
         # "sentinel init" reads this file when it adds a machine.
-        format=%s
+        format=4
         id=%s
         name=%s
         server=%s
@@ -148,7 +144,6 @@ record GroupDirectory(Path root) {
         certificate-names=%s
         """
             .formatted(
-                format(plan),
                 plan.id(),
                 plan.name(),
                 plan.server(),
@@ -161,17 +156,6 @@ record GroupDirectory(Path root) {
                 plan.confirmations(),
                 join(plan.hosts()),
                 join(plan.certificateNames())));
-  }
-
-  /** The lowest that describes the directory, so that an earlier release can use it if possible. */
-  private String format(GroupPlan plan) {
-    if (plan.confirmations() > 1) {
-      return "4";
-    }
-    return plan.proxiesWait()
-            || SECRETS_OF_FORMAT_3.stream().map(this::secretFile).anyMatch(Files::exists)
-        ? "3"
-        : "2";
   }
 
   /** Keeps those that an interrupted run has written. */

@@ -3,6 +3,7 @@ package io.sentinelha.core.history;
 import static java.util.stream.Collectors.joining;
 
 import io.sentinelha.core.engine.Account;
+import io.sentinelha.core.history.migration.HistoryV1Upgrade;
 import io.sentinelha.resp.file.BackgroundWriter;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

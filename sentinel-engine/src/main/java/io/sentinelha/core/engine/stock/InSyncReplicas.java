@@ -157,8 +157,7 @@ record InSyncReplicas(EngineContext ctx, MonitoredMaster master) {
 
   Optional<String> whyMembersStay() {
     if (new PeerReports(master).includePeerWithoutReplicaSet()) {
-      return Optional.of(
-          "a supervisor is of a release without replica sets, or has another write-safety");
+      return Optional.of("a supervisor is a redis-sentinel, or has another write-safety");
     }
     return master
         .stock

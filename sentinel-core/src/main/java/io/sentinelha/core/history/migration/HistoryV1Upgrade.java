@@ -1,4 +1,4 @@
-package io.sentinelha.core.history;
+package io.sentinelha.core.history.migration;
 
 import tools.jackson.databind.node.ObjectNode;
 
@@ -6,7 +6,7 @@ import tools.jackson.databind.node.ObjectNode;
  * Upgrades failover records from version 1 of the history file, which wrote an unknown loss as 0
  * bytes.
  */
-final class HistoryV1Upgrade {
+public final class HistoryV1Upgrade {
 
   private static final String CERTAINTY = "certainty";
   private static final String BYTES = "atLeastBytes";
@@ -14,7 +14,7 @@ final class HistoryV1Upgrade {
   private HistoryV1Upgrade() {}
 
   /** Upgrades a record in place; a current one is unchanged. */
-  static ObjectNode upgrade(ObjectNode account) {
+  public static ObjectNode upgrade(ObjectNode account) {
     if (account.path("loss") instanceof ObjectNode loss
         && !loss.isEmpty()
         && !loss.has(CERTAINTY)) {
