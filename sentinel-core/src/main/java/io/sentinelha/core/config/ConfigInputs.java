@@ -126,4 +126,9 @@ record ConfigInputs(
   ExpandedConfig expand(List<String> lines) {
     return expander.expand(name(), lines, isReadOnly(), appendices);
   }
+
+  /** The file that has the ID and the epochs. */
+  Path writtenFile() throws IOException {
+    return isReadOnly() ? stateFile() : file();
+  }
 }

@@ -1,6 +1,5 @@
 package io.sentinelha.core.runtime;
 
-import io.netty.util.concurrent.DefaultThreadFactory;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.SupervisorView;
@@ -34,22 +33,14 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Answers status, what-if and history queries for a running supervisor. Status and forecasts first
@@ -57,13 +48,7 @@ import org.slf4j.LoggerFactory;
  */
 final class LiveOverview implements Overview, AutoCloseable {
 
-  private static final Logger log = LoggerFactory.getLogger("sentinel");
-
-  /** An INFO reply younger than this is not refreshed. */
-  private static final long FRESH_MILLIS = 100;
-
   private static final long BALANCER_MILLIS = 1_000;
-  private static final long LONGEST_WAIT_MILLIS = 250;
   private static final long SWEEP_MILLIS = 1_000;
   private static final long FLEET_CONFIG_MILLIS = 10_000;
   private static final long SCRAPED_DRIFT_MILLIS = 60_000;
@@ -78,17 +63,12 @@ final class LiveOverview implements Overview, AutoCloseable {
   /** Redis acknowledges once a second. */
   private static final long PROOF_MILLIS = Confirmations.BEHIND_MILLIS + 500;
 
-  private static final long POLL_NANOS = 2_000_000;
-  private static final int MAX_QUEUED = 16;
-  private static final int IDLE_SECONDS = 10;
-
   /** With more masters than this, the status uses their last INFO replies. */
   private static final int MAX_REFRESHED = 20;
 
   private final Supplier<TimedView> published;
-  private final Runnable requestView;
   private final LongSupplier clock;
-  private final Consumer<Event> engine;
+  private final FreshInfo fresh;
   private final FailoverHistory history;
   private final ProcessObserver process;
   private final Supplier<NodeProbe> probe;
@@ -99,16 +79,6 @@ final class LiveOverview implements Overview, AutoCloseable {
   private final StartWaits startWaits = new StartWaits();
   private final OffsetSampler offsets = new OffsetSampler();
 
-  /** One on-demand thread, which rejects tasks when its queue is full. */
-  private final ExecutorService background =
-      new ThreadPoolExecutor(
-          0,
-          1,
-          IDLE_SECONDS,
-          TimeUnit.SECONDS,
-          new LinkedBlockingQueue<>(MAX_QUEUED),
-          new DefaultThreadFactory("what-if", true));
-
   LiveOverview(
       Supplier<TimedView> published,
       Runnable requestView,
@@ -118,9 +88,9 @@ final class LiveOverview implements Overview, AutoCloseable {
       ProcessObserver process,
       Supplier<NodeProbe> probe) {
     this.published = published;
-    this.requestView = requestView;
+
     this.clock = clock;
-    this.engine = engine;
+    this.fresh = new FreshInfo(() -> published.get().view(), requestView, clock, engine);
     this.history = history;
     this.process = process;
     this.healthProbe = new HealthProbe(probe, clock);
@@ -169,9 +139,7 @@ final class LiveOverview implements Overview, AutoCloseable {
 
   @Override
   public void refresh(String name) {
-    if (hasInfoOlderThan(name, clock.getAsLong() - BALANCER_MILLIS)) {
-      engine.accept(new Event.Refresh(name, FRESH_MILLIS));
-    }
+    fresh.refreshIfOlder(name, BALANCER_MILLIS);
   }
 
   @Override
@@ -191,11 +159,11 @@ final class LiveOverview implements Overview, AutoCloseable {
   }
 
   private CompletableFuture<String> statusOf(Collection<String> names) {
-    return afterInfo(
+    return fresh.afterInfo(
         names.size() <= MAX_REFRESHED ? names : List.of(),
         () ->
             StatusJson.of(
-                health(names, LONGEST_WAIT_MILLIS, true),
+                health(names, FreshInfo.LONGEST_WAIT_MILLIS, true),
                 evidence(view(), names),
                 writePath::proxies,
                 process.version(),
@@ -211,8 +179,8 @@ final class LiveOverview implements Overview, AutoCloseable {
    * Judges these masters from their last INFO replies, and the probe's replies that come in time.
    */
   private HealthReport health(Collection<String> names, long waitMillis, boolean withAdvice) {
-    long maxAge = names.size() <= MAX_REFRESHED ? FRESH_MILLIS : FLEET_CONFIG_MILLIS;
-    var voters = healthProbe.voters(view(), FRESH_MILLIS);
+    long maxAge = names.size() <= MAX_REFRESHED ? FreshInfo.FRESH_MILLIS : FLEET_CONFIG_MILLIS;
+    var voters = healthProbe.voters(view(), FreshInfo.FRESH_MILLIS);
     CompletableFuture.allOf(
             voters,
             drift.refresh(
@@ -268,7 +236,7 @@ final class LiveOverview implements Overview, AutoCloseable {
 
   @Override
   public CompletableFuture<Optional<Confirmations>> confirmations(String name) {
-    return afterInfo(List.of(name), () -> confirmations(published.get(), name));
+    return fresh.afterInfo(List.of(name), () -> confirmations(published.get(), name));
   }
 
   private Optional<Confirmations> confirmations(TimedView seen, String name) {
@@ -283,11 +251,12 @@ final class LiveOverview implements Overview, AutoCloseable {
 
   private CompletableFuture<Optional<StopVerdict>> canStop(
       String name, Optional<Endpoint> node, long asked) {
-    return afterInfo(List.of(name), () -> judge(name, node, asked))
+    return fresh
+        .afterInfo(List.of(name), () -> judge(name, node, asked))
         .thenCompose(judged ->
             judged.isFinal()
                 ? CompletableFuture.completedFuture(judged.verdict())
-                : afterFreshness().thenCompose(any -> canStop(name, node, asked)));
+                : FreshInfo.afterFreshness().thenCompose(any -> canStop(name, node, asked)));
   }
 
   private record Judged(Optional<StopVerdict> verdict, boolean isFinal) {}
@@ -303,12 +272,6 @@ final class LiveOverview implements Overview, AutoCloseable {
     Optional<StopVerdict> proven =
         group.flatMap(g -> verdict(seen.view(), g.provenSince(asked), node));
     return new Judged(proven, proven.equals(likely) || clock.getAsLong() >= asked + PROOF_MILLIS);
-  }
-
-  /** Completes when the INFO replies of now no longer count as fresh. */
-  static CompletableFuture<Boolean> afterFreshness() {
-    return new CompletableFuture<Boolean>()
-        .completeOnTimeout(true, FRESH_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   private static Optional<StopVerdict> verdict(
@@ -334,7 +297,7 @@ final class LiveOverview implements Overview, AutoCloseable {
 
   private CompletableFuture<TimedView> withCurrentVoters() {
     return healthProbe
-        .voters(view(), FRESH_MILLIS)
+        .voters(view(), FreshInfo.FRESH_MILLIS)
         .thenApply(answers -> published.get().map(answers));
   }
 
@@ -353,7 +316,7 @@ final class LiveOverview implements Overview, AutoCloseable {
     boolean isSweep =
         now < sweepsUntil.getAndSet(now + SWEEP_MILLIS)
             && view().primaries().size() > MAX_REFRESHED;
-    return afterInfo(
+    return fresh.afterInfo(
         isSweep ? List.of() : List.of(name), () -> answer.apply(withCurrentVoters().join()));
   }
 
@@ -382,7 +345,8 @@ final class LiveOverview implements Overview, AutoCloseable {
   /** A group's facts with the checks' results, from fresh replies; empty if it is unknown. */
   @SuppressWarnings("FutureReturnValueIgnored") // thenCompose returns the inner future.
   CompletableFuture<Optional<SwitchoverFacts>> checkedFacts(String name) {
-    return afterInfo(List.of(name), () -> checkedFacts(published.get(), name))
+    return fresh
+        .afterInfo(List.of(name), () -> checkedFacts(published.get(), name))
         .thenCompose(facts -> facts);
   }
 
@@ -398,43 +362,6 @@ final class LiveOverview implements Overview, AutoCloseable {
         .thenApply(
             items -> SwitchoverObjections.of(seen.view(), master, seen.at(), observed, items))
         .thenApply(objections -> Optional.of(facts.checked(objections)));
-  }
-
-  private <T> CompletableFuture<T> afterInfo(Collection<String> names, Supplier<T> answer) {
-    long asked = clock.getAsLong();
-    CompletableFuture<T> coming = new CompletableFuture<>();
-    try {
-      background.execute(() -> {
-        try {
-          awaitInfo(names, asked);
-          coming.complete(answer.get());
-        } catch (RuntimeException e) {
-          log.atError().setCause(e).log("a status or forecast could not be made");
-          coming.completeExceptionally(e);
-        }
-      });
-    } catch (RejectedExecutionException e) {
-      coming.completeExceptionally(e);
-    }
-    return coming;
-  }
-
-  private void awaitInfo(Collection<String> names, long asked) {
-    Predicate<String> isStale = name -> hasInfoOlderThan(name, asked - FRESH_MILLIS);
-    names.stream().filter(isStale).forEach(name -> engine.accept(new Event.Refresh(name, 0)));
-    while (names.stream().anyMatch(isStale) && clock.getAsLong() < asked + LONGEST_WAIT_MILLIS) {
-      requestView.run();
-      LockSupport.parkNanos(POLL_NANOS);
-    }
-  }
-
-  /** Whether a reachable node of the group has sent no INFO reply since that time. */
-  private boolean hasInfoOlderThan(String name, long moment) {
-    PrimaryView master = view().primaries().get(name);
-    return master != null
-        && master
-            .nodes()
-            .anyMatch(n -> !n.isDown() && n.link().connected() && n.info().receivedAt() < moment);
   }
 
   @Override
@@ -454,6 +381,6 @@ final class LiveOverview implements Overview, AutoCloseable {
 
   @Override
   public void close() {
-    background.shutdownNow();
+    fresh.close();
   }
 }

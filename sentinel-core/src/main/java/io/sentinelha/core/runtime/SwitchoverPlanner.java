@@ -145,7 +145,7 @@ final class SwitchoverPlanner {
     confirmations(wanted.primaryName())
         .thenAccept(group -> {
           if (group.filter(g -> isWorthWaiting(g, asked)).isPresent()) {
-            LiveOverview.afterFreshness().thenRun(() -> handOver(request, asked));
+            FreshInfo.afterFreshness().thenRun(() -> handOver(request, asked));
             return;
           }
           group.map(this::verdict).filter(StopVerdict::isNo).ifPresent(no -> warn(wanted, no));
