@@ -267,7 +267,9 @@ final class ComparedGroup implements AutoCloseable {
         scenario.has(incident -> incident.kind() == Incident.Kind.MOVE_MASTER)
             || scenario.has(incident -> incident.kind() == Incident.Kind.PROMOTE)
             || (scenario.has(incident -> incident.kind() == Incident.Kind.REDEPLOY)
-                && server.operatorCommands > 0);
+                && (server.operatorCommands > 0
+                    || scenario.has(
+                        incident -> incident.kind() == Incident.Kind.RETURN_AS_MASTER)));
     return hasLeft
         && processes.supervisors().stream()
             .map(supervisor -> clients.call(supervisor.port, "SENTINEL", "REPLICAS", NAME))
