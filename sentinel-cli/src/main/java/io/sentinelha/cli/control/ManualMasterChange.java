@@ -186,7 +186,7 @@ final class ManualMasterChange {
   /** Searches the nested INFO-CACHE reply for the old master's last INFO. */
   private boolean reportsReplicaRole(RespValue cached) {
     NodeInfo info = NodeInfo.parse(RespClient.text(cached));
-    return (info.isReplica() && info.runId().equals(Optional.ofNullable(former.get("runid"))))
+    return (info.isReplica() && info.runId().equals(former.get("runid")))
         || RespClient.elements(cached).stream().anyMatch(this::reportsReplicaRole);
   }
 

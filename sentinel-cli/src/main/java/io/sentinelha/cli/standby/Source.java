@@ -112,7 +112,7 @@ final class Source implements AutoCloseable {
 
   /** Fails if the profile has led to another server than the link's. */
   void requireSameAsLink() {
-    if (!master().info().runId().equals(Optional.of(facts.runId()))) {
+    if (!master().info().runId().equals(facts.runId())) {
       throw new CommandFailedException(
           "nothing was changed: from here, %s is not the server %s that the link follows. Check --source-profile, or try again if the source has just failed over"
               .formatted(master().address(), facts.address()));
