@@ -19,6 +19,7 @@ final class ArchitectureTest {
       Set.of(
           "io.sentinelha.core.engine.SupervisorView",
           "io.sentinelha.core.engine.Account",
+          "io.sentinelha.core.engine.LastInfo",
           "io.sentinelha.core.engine.LinkView",
           "io.sentinelha.core.engine.StandbyView",
           "io.sentinelha.core.engine.StockView",
