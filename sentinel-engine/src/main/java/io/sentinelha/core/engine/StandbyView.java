@@ -60,7 +60,7 @@ public record StandbyView(
   /**
    * A node's replication from the link, as its INFO shows it.
    *
-   * @param downSeconds as in {@link NodeInfo#linkDownSeconds}
+   * @param downSeconds as in {@link NodeFacts.Link#downSeconds}
    */
   public record Feed(boolean isUp, boolean isSyncing, long downSeconds) {}
 
