@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A {@link StandbyMemory} as supervisors, links and commands exchange it: a list of {@code
- * NAME:NUMBER} entries, the oldest first.
+ * A {@link StandbyMemory} as supervisors save it, and exchange it with links and commands: a list
+ * of {@code NAME:NUMBER} entries, the oldest first.
  */
 public final class StandbyText {
 

@@ -9,6 +9,7 @@ import io.sentinelha.core.engine.SavedCopy;
 import io.sentinelha.core.engine.SavedRole;
 import io.sentinelha.core.engine.StockMemory;
 import io.sentinelha.quorum.standby.StandbyMemory;
+import io.sentinelha.quorum.standby.StandbyText;
 import io.sentinelha.quorum.view.ViewText;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -47,8 +48,8 @@ import tools.jackson.databind.node.ObjectNode;
  * }
  * }</pre>
  *
- * <p>The keys below {@code standbys} and {@code stock} are the components of {@link StandbyMemory}
- * and {@link StockMemory}. Renaming one of those needs a new revision.
+ * <p>The keys below {@code stock} are the components of {@link StockMemory}. Renaming one of those
+ * needs a new revision.
  */
 final class StateFileJson {
 
@@ -117,17 +118,21 @@ final class StateFileJson {
     }
   }
 
+  /**
+   * A standby's memory has the form in which supervisors exchange it. No peer could restore its
+   * generation, which guards a promoted site, so it must survive a return to the last release.
+   */
   private static void writeRoles(ObjectNode root, Map<String, SavedRole> saved) {
     ObjectNode roles = MAPPER.createObjectNode();
     ObjectNode memories = MAPPER.createObjectNode();
     saved.forEach((master, role) -> {
       roles.put(master, role.toString());
       if (!role.memory().equals(StandbyMemory.NONE)) {
-        memories.set(master, MAPPER.valueToTree(role.memory()));
+        memories.put(master, StandbyText.format(role.memory()));
       }
     });
     putUnlessEmpty(root, "roles", roles);
-    putUnlessEmpty(root, "standbys", memories);
+    putUnlessEmpty(root, "marks", memories);
   }
 
   private static void putUnlessEmpty(ObjectNode parent, String field, JsonNode child) {
@@ -184,9 +189,7 @@ final class StateFileJson {
     private Map<String, SavedRole> roles(JsonNode root) throws ConfigException {
       Map<String, SavedRole> roles = parsed(root, "roles", "a role record", SavedRole::parse);
       Map<String, StandbyMemory> memories =
-          root.has("revision")
-              ? bound(root, "standbys", StandbyMemory.class)
-              : parsed(root, "marks", "a list of marks", StateRevision1::standby);
+          parsed(root, "marks", "a list of marks", StandbyText::parse);
       roles.replaceAll(
           (master, role) -> role.with(memories.getOrDefault(master, StandbyMemory.NONE)));
       roles.values().removeIf(SavedRole.NONE::equals);

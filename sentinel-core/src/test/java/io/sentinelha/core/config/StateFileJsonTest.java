@@ -25,6 +25,8 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The keys of the state file come from Java names, so this sample shows an accidental change. */
 final class StateFileJsonTest {
@@ -80,6 +82,14 @@ final class StateFileJsonTest {
     assertThat(StateFileJson.read("state", sample().getBytes(UTF_8))).isEqualTo(content());
   }
 
+  /** Without its generation, release 1.5.0 would let "follow --discard" erase a promoted site. */
+  @Test
+  void aSitesGenerationStaysWhereTheLastReleaseReadsIt() {
+    JsonNode file = new JsonMapper().readTree(StateFileJson.write(content()));
+
+    assertThat(file.at("/marks/copy").asString("")).startsWith("generation_own:2,");
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -87,7 +97,7 @@ final class StateFileJsonTest {
           """
           "confirmations" : 1 | "confirmations" : 0 | "stock.orders" has no valid "replica-set.confirming"
           "witnesses" : [ ]   | "witnesses" : null  | "stock.new" has no valid "witnesses"
-          "skipped-in"        | "skipped"           | "standbys.copy" has no valid "copy.skipped-in"
+          "sequence"          | "number"            | "stock.orders" has no valid "forks.entries.sequence"
           """)
   void aDamagedMemoryIsNamed(String intact, String damaged, String message) throws Exception {
     byte[] content = sample().replace(intact, damaged).getBytes(UTF_8);

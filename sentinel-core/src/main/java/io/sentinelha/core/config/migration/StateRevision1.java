@@ -5,8 +5,6 @@ import io.sentinelha.core.engine.StockText;
 import io.sentinelha.quorum.history.ForkLog;
 import io.sentinelha.quorum.history.ReplicationPosition;
 import io.sentinelha.quorum.standby.StandbyData;
-import io.sentinelha.quorum.standby.StandbyMemory;
-import io.sentinelha.quorum.standby.StandbyText;
 import io.sentinelha.quorum.stock.Succession;
 import io.sentinelha.quorum.view.Position;
 import java.util.ArrayList;
@@ -16,16 +14,11 @@ import java.util.stream.Stream;
 
 /**
  * Reads the keys {@code marks} and {@code stock-groups} of a state file's first revision. Releases
- * 1.4.0 and 1.5.0 packed a standby's and a lossless group's memory into those strings.
+ * 1.4.0 and 1.5.0 packed a lossless group's memory into those strings.
  */
 public final class StateRevision1 {
 
   private StateRevision1() {}
-
-  /** Empty if the text is malformed. */
-  public static Optional<StandbyMemory> standby(String marks) {
-    return StandbyText.parse(marks);
-  }
 
   /** Empty if the marks are malformed. A field that is unknown or malformed is skipped. */
   public static Optional<StockMemory> stock(String marks, String fields) {
