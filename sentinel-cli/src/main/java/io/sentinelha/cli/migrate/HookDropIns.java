@@ -21,7 +21,7 @@ record HookDropIns(Path root) {
     List<Path> found = new ArrayList<>();
     for (String server : List.of("redis", "valkey")) {
       Path directory = root.resolve("etc/systemd/system/" + server + "-server.service.d");
-      // The second name is that of release 1.2.0.
+      // A machine that never got the package's upgrade still has the second name.
       for (String name : List.of("00-sentinel-ha.conf", "sentinel-ha.conf")) {
         if (Files.exists(directory.resolve(areEnabled ? name : name + DISABLED))) {
           found.add(directory.resolve(name));

@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
  * @param pods how many data pods the group has
  * @param needed how many of them must report
  * @param writtenAt when the append-only file last changed, by the pod's clock; 0 without one
- * @param mode empty on a volume of chart 1.3.0 or earlier, like {@code note}
+ * @param mode empty on a volume without the file {@code last-position}, like {@code note}
  * @param groupId see {@link GroupIdentity}; empty if the pod has not learned it yet
  * @param isChosen whether an operator has chosen this pod's data
  */

@@ -19,7 +19,7 @@ public final class ModeExchange {
     return answer;
   }
 
-  /** Whether the peer keeps no record, as a redis-sentinel or an earlier release. */
+  /** Whether the peer keeps no record, as a redis-sentinel. */
   public boolean isRefused() {
     return isRefused;
   }

@@ -16,8 +16,8 @@
  *       with a head for a standby, and {@code SupersededState} drops a clone's mode.
  *   <li>How it is shown: {@code StandbyFindings}, {@code HealthCollector}, {@code ModeLines},
  *       {@code RestoreCommand} and the status page's {@code problems.js}.
- *   <li>What earlier releases do: their supervisors reject the record, and their commands read it
- *       as primary.
+ *   <li>What the last release does: its supervisors reject the record, and its commands read it as
+ *       primary.
  * </ul>
  */
 @NullMarked
