@@ -187,7 +187,7 @@ final class PrincipleMutationTest {
         mutation(
             "standby: a lost link stays unknown",
             "standby.LinkWatch",
-            "info.primary().ifPresent(this::recognizeLink);",
+            "info.upstream().link().master().ifPresent(this::recognizeLink);",
             "",
             "StandbyScenarioTest.supervisorsThatHaveLostTheLinkWithTheirStateLearnItFromAProxy"),
         mutation(

@@ -217,7 +217,7 @@ final class StockMutationTest {
             "StockPromotionTest#aFencedMasterWithoutKeysIsNotTakenForANewDisk"),
         mutation(
             "a server that was seen empty stays so",
-            "engine.model.LastInfo",
+            "engine.LastInfo",
             "own.forkedAt() > 1",
             "false",
             "io.sentinelha.core.engine.LastInfoTest#aServerThatHasSyncedUnseenKeepsItsAncestry"),
