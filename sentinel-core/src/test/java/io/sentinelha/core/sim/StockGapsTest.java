@@ -100,6 +100,27 @@ final class StockGapsTest {
     assertSuccessorIs(preferred);
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void errorsBeforeAFullSyncStayEndedWhenTheSupervisorsRestart(boolean skipsMeanwhile) {
+    skipAWrite();
+    preferred.replication().overflow();
+    world.run(NOTICED_MILLIS);
+    StockErrorFaults.failEverywhere(master);
+    world.run(NOTICED_MILLIS);
+    assertThat(group.stock().inSync()).hasSize(3);
+
+    world.supervisors().forEach(SimulatedHost::kill);
+    StockErrorFaults.failEverywhere(master);
+    if (skipsMeanwhile) {
+      preferred.stats.commandSkipped();
+    }
+    world.supervisors().forEach(SimulatedHost::restart);
+    world.run(NOTICED_MILLIS);
+
+    assertThat(group.stock().inSync().contains(preferred.address)).isNotEqualTo(skipsMeanwhile);
+  }
+
   private void cutPower() {
     world.allHosts().forEach(SimulatedHost::kill);
     world.allHosts().forEach(SimulatedHost::restart);

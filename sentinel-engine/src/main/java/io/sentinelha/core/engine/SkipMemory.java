@@ -34,7 +34,8 @@ public record SkipMemory(List<String> harmless, List<Errors> servers) {
   /**
    * One process that has had errors, or the data of one that has.
    *
-   * @param settled its count of errors when its data was last known to be complete
+   * @param settled its count of errors, less the failed calls of modules, when its data was last
+   *     known to be complete
    * @param causes of the errors since then
    */
   public record Errors(Endpoint address, String runId, long settled, List<String> causes) {

@@ -27,7 +27,11 @@ public final class SkipCounter {
 
   private long count;
 
-  /** The count when the data was last known to be complete. */
+  /**
+   * The errors that no module's failed call accounts for, when the data was last known to be
+   * complete. Harmless errors leave this number as it is, so it still applies after a supervisor's
+   * restart.
+   */
   private long settled;
 
   /** The count up to which the causes are known. */
@@ -35,6 +39,11 @@ public final class SkipCounter {
 
   /** The count at the first INFO, if the process is older than this supervisor's knowledge. */
   private long inherited;
+
+  /**
+   * Those of them that no module's failed call accounts for; empty until INFO has shown the calls.
+   */
+  private OptionalLong inheritedWithoutCalls = OptionalLong.empty();
 
   /** Of the errors since the data was complete. */
   private List<String> causes = List.of();
@@ -59,6 +68,7 @@ public final class SkipCounter {
     boolean isNewProcess = !reply.isFrom(before.runId());
     if (isNewProcess || (!isLossless && wasReset(stats))) {
       inherited = before.runId().isEmpty() ? stats.unexpectedErrors() : 0;
+      inheritedWithoutCalls = inherited == 0 ? OptionalLong.of(0) : OptionalLong.empty();
       causes = List.of();
       startCounting();
     } else if (wasReset(stats)) {
@@ -66,6 +76,7 @@ public final class SkipCounter {
         add(unknownCause());
       }
       inherited = NONE_INHERITED;
+      inheritedWithoutCalls = OptionalLong.of(NONE_INHERITED);
       startCounting();
     }
     if (leads) {
@@ -105,7 +116,7 @@ public final class SkipCounter {
   }
 
   private void settle(long errors) {
-    settled = errors;
+    settled = withoutCalls(errors, failedCalls);
     explained = errors;
     causes = List.of();
   }
@@ -135,11 +146,22 @@ public final class SkipCounter {
         unexplained -= failed;
       }
     }
-    if (unexplained > 0) {
-      add(unknownCause());
+    boolean isFirstReading = inheritedWithoutCalls.isEmpty();
+    if (isFirstReading) {
+      inheritedWithoutCalls = OptionalLong.of(withoutCalls(count, now));
+    }
+    if (unexplained > 0 && !(isFirstReading && withoutCalls(count, now) == settled)) {
+      add(isFirstReading ? DOUBT : unknownCause());
     }
     explained = count;
     failedCalls = now;
+    if (!mayLackWrites()) {
+      settled = withoutCalls(count, now);
+    }
+  }
+
+  private static long withoutCalls(long errors, Map<String, Long> calls) {
+    return Math.max(0, errors - calls.values().stream().mapToLong(Long::longValue).sum());
   }
 
   private String unknownCause() {
@@ -157,6 +179,9 @@ public final class SkipCounter {
   /** Takes over what this supervisor had saved about the same process. */
   void restore(SkipMemory.Errors saved) {
     wasCompleteAt(saved.settled());
+    if (inheritedWithoutCalls.isEmpty()) {
+      settled = saved.settled();
+    }
     saved.causes().forEach(this::add);
   }
 
@@ -165,9 +190,10 @@ public final class SkipCounter {
     add(isCertain ? SKIP : DOUBT);
   }
 
-  /** A supervisor has seen its data complete at this count of errors. */
+  /** A supervisor has seen its data complete, with this value of {@link #settled}. */
   void wasCompleteAt(long errors) {
-    if (errors == inherited && count >= errors) {
+    if ((errors == inherited || inheritedWithoutCalls.equals(OptionalLong.of(errors)))
+        && count >= errors) {
       settled = Math.max(settled, errors);
       explained = Math.max(explained, errors);
       List<String> ended = errors > 0 ? List.of(DOUBT, SkipMemory.FILE) : List.of(DOUBT);
