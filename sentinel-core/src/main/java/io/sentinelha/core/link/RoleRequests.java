@@ -60,6 +60,9 @@ final class RoleRequests {
     List<Answer<String>> queued = new ArrayList<>(1); // Filled before EXEC is answered.
     to.sendIgnoringReply("MULTI");
     abortFailover(change); // In the transaction, so that no paused write runs before SLAVEOF.
+    if (change.forcesFullSync()) {
+      to.sendIgnoringReply("SLAVEOF", "NO", "ONE");
+    }
     to.text(queued::add, "SLAVEOF", host, port);
     persistAndDisconnect(change);
     if (awaitsDemotion && isPlainDemotion(change)) {
@@ -68,7 +71,8 @@ final class RoleRequests {
     unconfirmedRoleChange = Optional.of(change);
     to.transaction(
         answer -> {
-          Optional<String> error = refusal(queued.get(0), answer, change.abortsFailover() ? 1 : 0);
+          int before = (change.abortsFailover() ? 1 : 0) + (change.forcesFullSync() ? 1 : 0);
+          Optional<String> error = refusal(queued.get(0), answer, before);
           if (!error.orElse("").startsWith("EXECABORT")) {
             unconfirmedRoleChange = Optional.empty();
           }

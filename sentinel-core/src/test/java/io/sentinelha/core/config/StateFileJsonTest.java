@@ -50,15 +50,16 @@ final class StateFileJsonTest {
             true,
             Optional.of(new StockMemory.Leader(4, "s1")),
             List.of("r1", "r2"),
+            List.of("r3"),
             ForkLog.NONE.with(new Fork("a", "b", 60)),
             Optional.of(new Succession(4, ReplicationPosition.at("b", 90), List.of("a"), true)),
             Optional.of(ReplicaSetRecord.propose(4, "s1", two, three)),
             new SkipMemory(
                 List.of("bf.add@1f"),
                 List.of(
-                    new SkipMemory.Errors(new Endpoint("::1", 2), "r2", 3, List.of()),
+                    new SkipMemory.Errors(new Endpoint("::1", 2), "r2", 3, 70, List.of()),
                     new SkipMemory.Errors(
-                        new Endpoint("db3", 3), "r3", 0, List.of("skip", "bf.add@1f")))));
+                        new Endpoint("db3", 3), "r3", 0, 0, List.of("skip", "bf.add@1f")))));
     SavedRole role =
         SavedRole.parse("4,standby@3,standby@3 aaaa:100")
             .orElseThrow()

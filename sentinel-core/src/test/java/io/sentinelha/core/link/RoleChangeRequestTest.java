@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class RoleChangeRequestTest {
 
   private boolean keepsSubscribers;
+  private boolean forcesFullSync;
   private Endpoint target = new Endpoint("10.0.0.1", 6379);
 
   private static final String ABORTED =
@@ -51,7 +52,9 @@ final class RoleChangeRequestTest {
               plain,
               OptionalLong.empty(),
               false,
-              keepsSubscribers));
+              keepsSubscribers,
+              false,
+              forcesFullSync));
       Optional<String> error = links.next(Event.RoleChangeAnswered.class).error();
       links.send(new LinkRequest.Ping());
       links.next(Event.PingAnswered.class); // All before it was heard.
@@ -75,6 +78,15 @@ final class RoleChangeRequestTest {
     target = NodeSnapshot.NO_MASTER;
     assertThat(refusal(true, "+OK", "+OK", "+OK")).isEmpty();
     assertThat(heard).contains("CLIENT KILL TYPE slave");
+  }
+
+  @Test
+  void aNodeThatIsResyncedIsAMasterOnlyWithinTheTransaction() throws Exception {
+    forcesFullSync = true;
+
+    assertThat(refusal(false, "+QUEUED", "+QUEUED", "*2\r\n+OK\r\n-ERR refused"))
+        .contains("ERR refused");
+    assertThat(heard).containsSequence("MULTI", "SLAVEOF NO ONE", "SLAVEOF 10.0.0.1 6379");
   }
 
   @Test

@@ -741,6 +741,9 @@ public final class SimulatedDataServer extends SimulatedHost {
     boolean isByHand = change.withoutTransaction() && change.epoch().isEmpty();
     if (refusal.isEmpty() && (isByHand || isMaster() || !change.master().equals(follows))) {
       // A supervisor naming the current master does not lift a fence.
+      if (change.forcesFullSync()) {
+        participant.changeHistory(() -> data.fork(world.newId()));
+      }
       replicaOf(change.master(), false);
     }
     config.rewrite();

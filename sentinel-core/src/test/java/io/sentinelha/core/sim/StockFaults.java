@@ -82,6 +82,17 @@ final class StockFaults {
     hasLostData &= !recovering.isEmpty();
   }
 
+  /** Counts the server as one that loses data, unless another has yet to recover. */
+  boolean allowLoss(SimulatedDataServer server) {
+    forgetRecovered();
+    boolean isAllowed = recovering.stream().allMatch(server::equals);
+    if (isAllowed) {
+      recovering.add(server);
+      hasLostData = true;
+    }
+    return isAllowed;
+  }
+
   private void crash(SimulatedDataServer server) {
     if (server.isAlive()
         && !server.data().hasGap()

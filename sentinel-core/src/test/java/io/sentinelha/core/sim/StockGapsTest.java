@@ -217,6 +217,39 @@ final class StockGapsTest {
   }
 
   @Test
+  void aSnapshotFromBeforeTheFullSyncStillHasTheGap() {
+    preferred.isAppendOnly = false;
+    skipAWrite();
+    Dataset withGap = preferred.data().copy();
+    preferred.replication().overflow();
+    world.run(NOTICED_MILLIS);
+    preferred.kill();
+    preferred.replaceFile(withGap);
+
+    restartPreferred(StartupData.OLD);
+
+    assertThat(preferred.data().hasGap()).isFalse();
+    assertSuccessorIs(preferred);
+  }
+
+  @Test
+  void aReplicaWithErrorsOfUnknownAgeGetsOneFullSync() {
+    world.supervisors().forEach(SimulatedHost::kill);
+    preferred.kill();
+    preferred.restart();
+    preferred.stats.commandSkipped();
+    preferred.replicaOf(Optional.of(master.address));
+    world.run(NOTICED_MILLIS);
+
+    world.supervisors().forEach(SimulatedHost::restart);
+    world.run(3 * NOTICED_MILLIS);
+
+    assertThat(group.events()).containsOnlyOnce("+resync");
+    assertThat(group.stock().inSync()).hasSize(3);
+    assertSuccessorIs(preferred);
+  }
+
+  @Test
   void aRestartFromAnAppendOnlyFileEndsAGapByItsFullSync() {
     skipAWrite();
     restartPreferred(StartupData.DATA);

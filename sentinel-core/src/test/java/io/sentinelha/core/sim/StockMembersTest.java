@@ -85,6 +85,21 @@ final class StockMembersTest {
   }
 
   @Test
+  void suchAReplicaIsNoWitnessAfterTheSupervisorsRestart() {
+    group.writeWithout(first, third);
+    second.replicaOf(Optional.of(third.address));
+    world.runUntil("it has lost the write", () -> !group.writes.missingOn(second).isEmpty(), 5_000);
+    world.isolate(first);
+    group.awaitEvent("-failover-abort-unsafe");
+    world.run(1_000);
+
+    world.supervisors().forEach(SimulatedHost::kill);
+    world.supervisors().forEach(SimulatedHost::restart);
+
+    assertWaitsAndRecovers();
+  }
+
+  @Test
   void aChainedReplicaThatHasCaughtUpIsAWitnessAgain() {
     world.servers().forEach(server -> server.barrier = Optional.empty());
     second.replicaOf(Optional.of(third.address));

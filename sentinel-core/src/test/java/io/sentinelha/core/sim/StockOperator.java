@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.LongFunction;
+import java.util.function.Predicate;
 
 /**
  * Draws what an operator does to a lossless group of stock servers, beside its {@link StockFaults}:
@@ -28,13 +29,17 @@ final class StockOperator {
   private final SplittableRandom random;
   private final boolean isActive;
 
+  /** Whether this server may lose data now, within the guarantee. */
+  private final Predicate<SimulatedDataServer> mayLoseData;
+
   /**
    * Whether the group can keep a server out of its set. A client's own WAIT counts every replica,
    * and supervisors that have lost their state await every server that they know.
    */
   private final boolean keepsSet;
 
-  StockOperator(SimulationRun world) {
+  StockOperator(SimulationRun world, Predicate<SimulatedDataServer> mayLoseData) {
+    this.mayLoseData = mayLoseData;
     this.world = world;
     this.random = world.newRandom();
     this.isActive = random.nextBoolean();
@@ -113,7 +118,8 @@ final class StockOperator {
         && replica.isRunning()
         && replica.isLinked()
         && source.isLinked()
-        && replica.follows().equals(source.follows())) {
+        && replica.follows().equals(source.follows())
+        && mayLoseData.test(replica)) {
       world.journal.note(replica, "is chained to " + source);
       replica.replicaOf(Optional.of(source.address));
     }

@@ -123,7 +123,7 @@ public final class StockRun implements SimulationObserver {
     if (world.seed % 8 == 1) {
       faults.addServerUnseen(() -> configure(group.addServer()));
     }
-    StockOperator operator = new StockOperator(world);
+    StockOperator operator = new StockOperator(world, faults::allowLoss);
     operator.prepare();
     faultsUntil = world.scheduler.now() + FAULT_MILLIS;
     StockFileFaults.drawUntil(world, faultsUntil);

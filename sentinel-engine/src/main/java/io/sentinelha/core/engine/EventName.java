@@ -59,6 +59,7 @@ public enum EventName {
   REBOOT("+reboot", Level.NOTICE),
   RESET_MASTER("+reset-master"),
   RESTORE_MASTER("+restore-master"),
+  RESYNC("+resync"),
   ROLE_CHANGE("+role-change", Level.VERBOSE),
   SDOWN("+sdown"),
   SDOWN_CLEARED("-sdown"),

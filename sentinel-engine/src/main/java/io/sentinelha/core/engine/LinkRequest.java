@@ -102,6 +102,8 @@ public sealed interface LinkRequest
    * @param keepsSubscribers whether subscribers stay connected, because proxies have prepared them
    * @param stopsEviction whether the node must first accept {@code maxmemory-policy noeviction}; if
    *     it does not, its role stays
+   * @param forcesFullSync whether the transaction begins with REPLICAOF NO ONE. That gives the node
+   *     a replication ID which no partial sync accepts
    */
   record ChangeRole(
       Optional<Endpoint> master,
@@ -110,7 +112,8 @@ public sealed interface LinkRequest
       OptionalLong epoch,
       boolean abortsFailover,
       boolean keepsSubscribers,
-      boolean stopsEviction)
+      boolean stopsEviction,
+      boolean forcesFullSync)
       implements LinkRequest {
 
     public ChangeRole(
@@ -120,7 +123,8 @@ public sealed interface LinkRequest
         OptionalLong epoch,
         boolean abortsFailover,
         boolean keepsSubscribers) {
-      this(master, guard, withoutTransaction, epoch, abortsFailover, keepsSubscribers, false);
+      this(
+          master, guard, withoutTransaction, epoch, abortsFailover, keepsSubscribers, false, false);
     }
 
     public ChangeRole(
@@ -138,7 +142,26 @@ public sealed interface LinkRequest
 
     public ChangeRole withoutEviction() {
       return new ChangeRole(
-          master, guard, withoutTransaction, epoch, abortsFailover, keepsSubscribers, true);
+          master,
+          guard,
+          withoutTransaction,
+          epoch,
+          abortsFailover,
+          keepsSubscribers,
+          true,
+          forcesFullSync);
+    }
+
+    public ChangeRole withFullSync() {
+      return new ChangeRole(
+          master,
+          guard,
+          withoutTransaction,
+          epoch,
+          abortsFailover,
+          keepsSubscribers,
+          stopsEviction,
+          true);
     }
   }
 

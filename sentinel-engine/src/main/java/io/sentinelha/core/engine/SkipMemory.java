@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  *
  * <pre>
  * harmless=COMMAND
- * errors=ADDRESS,RUN_ID,SETTLED[,CAUSE...]
+ * errors=ADDRESS,RUN_ID,SETTLED,GAP_END[,CAUSE...]
  * </pre>
  *
  * @param harmless the commands that have failed on a master too, as {@link ModuleErrors} names them
@@ -28,7 +28,7 @@ public record SkipMemory(List<String> harmless, List<Errors> servers) {
   private static final String ERRORS = "errors=";
   private static final Pattern NAME = Pattern.compile("[\\w.@-]{1,80}");
   private static final Pattern RECORD =
-      Pattern.compile("([^,]+),(\\p{Alnum}{1,40}),(\\d{1,18})(?:,(.+))?");
+      Pattern.compile("([^,]+),(\\p{Alnum}{1,40}),(\\d{1,18}),(\\d{1,18})(?:,(.+))?");
   private static final int MAX_HARMLESS = 128;
 
   /**
@@ -36,9 +36,12 @@ public record SkipMemory(List<String> harmless, List<Errors> servers) {
    *
    * @param settled its count of errors, less the failed calls of modules, when its data was last
    *     known to be complete
-   * @param causes of the errors since then
+   * @param gapEnd the first offset after the full sync that has ended its last gap, while an older
+   *     file may be on its disk; otherwise 0
+   * @param causes of the errors since it was complete
    */
-  public record Errors(Endpoint address, String runId, long settled, List<String> causes) {
+  public record Errors(
+      Endpoint address, String runId, long settled, long gapEnd, List<String> causes) {
     public Errors {
       causes = List.copyOf(causes);
     }
@@ -71,7 +74,7 @@ public record SkipMemory(List<String> harmless, List<Errors> servers) {
   }
 
   private static String format(Errors errors) {
-    String head = errors.address + "," + errors.runId + "," + errors.settled;
+    String head = errors.address + "," + errors.runId + "," + errors.settled + "," + errors.gapEnd;
     return errors.causes.isEmpty() ? head : head + "," + String.join(",", errors.causes);
   }
 
@@ -88,9 +91,15 @@ public record SkipMemory(List<String> harmless, List<Errors> servers) {
       return Optional.empty();
     }
     List<String> causes =
-        parts.group(4) == null ? List.of() : List.of(parts.group(4).split(",", -1));
+        parts.group(5) == null ? List.of() : List.of(parts.group(5).split(",", -1));
     return Endpoint.parse(parts.group(1))
         .filter(_ -> causes.stream().allMatch(NAME.asMatchPredicate()))
-        .map(at -> new Errors(at, parts.group(2), Long.parseLong(parts.group(3)), causes));
+        .map(at ->
+            new Errors(
+                at,
+                parts.group(2),
+                Long.parseLong(parts.group(3)),
+                Long.parseLong(parts.group(4)),
+                causes));
   }
 }

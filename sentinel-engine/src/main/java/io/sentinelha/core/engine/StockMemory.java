@@ -8,17 +8,19 @@ import java.util.Optional;
 
 /**
  * What a supervisor saves about a lossless group of stock servers, which store none of it
- * themselves. Losing any part can make a failover wait. Only {@code skips} is needed to keep it
- * right, and only once a server has cleared its counter of errors.
+ * themselves. Losing any part can make a failover wait. Only {@code setBack} and {@code skips} are
+ * needed to keep it right, and only after a replica has been chained, or has had an error.
  *
  * @param vouches whether it has forgotten no failover that it accepted after its master's
  * @param leader that has made the last configuration of which that is known
  * @param witnesses the run IDs of the servers that have caught up since they started
+ * @param setBack the run IDs of those that may have copied a lagging replica since they did
  */
 public record StockMemory(
     boolean vouches,
     Optional<Leader> leader,
     List<String> witnesses,
+    List<String> setBack,
     ForkLog forks,
     Optional<Succession> succession,
     Optional<ReplicaSetRecord> replicaSet,
@@ -28,6 +30,7 @@ public record StockMemory(
       new StockMemory(
           false,
           Optional.empty(),
+          List.of(),
           List.of(),
           ForkLog.NONE,
           Optional.empty(),
@@ -39,33 +42,40 @@ public record StockMemory(
 
   public StockMemory {
     witnesses = List.copyOf(witnesses);
+    setBack = List.copyOf(setBack);
   }
 
   public StockMemory vouching(boolean value) {
-    return new StockMemory(value, leader, witnesses, forks, succession, replicaSet, skips);
+    return new StockMemory(value, leader, witnesses, setBack, forks, succession, replicaSet, skips);
   }
 
   public StockMemory withLeader(Optional<Leader> by) {
-    return new StockMemory(vouches, by, witnesses, forks, succession, replicaSet, skips);
+    return new StockMemory(vouches, by, witnesses, setBack, forks, succession, replicaSet, skips);
   }
 
   public StockMemory withWitnesses(List<String> runIds) {
-    return new StockMemory(vouches, leader, runIds, forks, succession, replicaSet, skips);
+    return new StockMemory(vouches, leader, runIds, setBack, forks, succession, replicaSet, skips);
+  }
+
+  public StockMemory withSetBack(List<String> runIds) {
+    return new StockMemory(
+        vouches, leader, witnesses, runIds, forks, succession, replicaSet, skips);
   }
 
   public StockMemory with(ForkLog log) {
-    return new StockMemory(vouches, leader, witnesses, log, succession, replicaSet, skips);
+    return new StockMemory(vouches, leader, witnesses, setBack, log, succession, replicaSet, skips);
   }
 
   public StockMemory withSuccession(Optional<Succession> last) {
-    return new StockMemory(vouches, leader, witnesses, forks, last, replicaSet, skips);
+    return new StockMemory(vouches, leader, witnesses, setBack, forks, last, replicaSet, skips);
   }
 
   public StockMemory withReplicaSet(Optional<ReplicaSetRecord> saved) {
-    return new StockMemory(vouches, leader, witnesses, forks, succession, saved, skips);
+    return new StockMemory(vouches, leader, witnesses, setBack, forks, succession, saved, skips);
   }
 
   public StockMemory with(SkipMemory errors) {
-    return new StockMemory(vouches, leader, witnesses, forks, succession, replicaSet, errors);
+    return new StockMemory(
+        vouches, leader, witnesses, setBack, forks, succession, replicaSet, errors);
   }
 }

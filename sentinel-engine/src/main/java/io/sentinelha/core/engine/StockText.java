@@ -20,6 +20,7 @@ import java.util.stream.Stream;
  * <pre>
  * vouches=1
  * witness=RUN_ID
+ * set-back=RUN_ID
  * forks=stock_fork_SEQUENCE_PARENT_CHILD:OFFSET,...
  * leader=EPOCH:ID
  * succession=EPOCH:ID:OFFSET:COMMITTED,CLOSED_ID,...
@@ -34,6 +35,7 @@ public final class StockText {
   private static final String LEADER = "leader=";
   private static final String SET = "set=";
   private static final String WITNESS = "witness=";
+  private static final String SET_BACK = "set-back=";
   private static final String FORKS = "forks=";
   private static final Pattern ID = Pattern.compile("\\p{Alnum}{1,40}");
   private static final Pattern FORK =
@@ -55,6 +57,7 @@ public final class StockText {
   static List<String> format(StockMemory memory) {
     List<String> fields = new ArrayList<>();
     memory.witnesses().forEach(runId -> fields.add(WITNESS + runId));
+    memory.setBack().forEach(runId -> fields.add(SET_BACK + runId));
     if (!memory.forks().equals(ForkLog.NONE)) {
       fields.add(FORKS + format(memory.forks()));
     }
@@ -75,6 +78,7 @@ public final class StockText {
             .findFirst()
             .map(parts -> new StockMemory.Leader(Long.parseLong(parts.group(1)), parts.group(2))),
         NamedFields.values(fields, WITNESS).filter(StockText::fits).toList(),
+        NamedFields.values(fields, SET_BACK).filter(StockText::fits).toList(),
         NamedFields.values(fields, FORKS).findFirst().map(StockText::forks).orElse(ForkLog.NONE),
         NamedFields.values(fields, SUCCESSION).findFirst().flatMap(StockText::succession),
         NamedFields.values(fields, SET).findFirst().flatMap(StockText::replicaSet),

@@ -15,6 +15,7 @@ import io.sentinelha.core.engine.model.MonitoredMaster;
 import io.sentinelha.core.engine.model.NodeSnapshot;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.UnaryOperator;
 
 /**
  * The one place that makes a node a replica, which it does only if the {@link EraseGate} allows it.
@@ -96,7 +97,17 @@ public record RoleCommands(EngineContext ctx, MonitoredMaster master) {
    * whether it did.
    */
   public boolean replicaOf(DataNode node, DataNode target) {
-    boolean isSent = master.protocol().mayAttach(node) && send(node, target, false);
+    return replicaOf(node, target, UnaryOperator.identity());
+  }
+
+  /** The same, and the node copies all its data again. */
+  public boolean resync(DataNode node, DataNode target) {
+    return replicaOf(node, target, LinkRequest.ChangeRole::withFullSync);
+  }
+
+  private boolean replicaOf(
+      DataNode node, DataNode target, UnaryOperator<LinkRequest.ChangeRole> variant) {
+    boolean isSent = master.protocol().mayAttach(node) && send(node, target, false, variant);
     node.task.replicaOfTarget = isSent ? Optional.of(target.address) : Optional.empty();
     return isSent;
   }
@@ -117,10 +128,14 @@ public record RoleCommands(EngineContext ctx, MonitoredMaster master) {
   void repeatPlain(DataNode node) {
     master.nodes().stream()
         .filter(target -> node.task.replicaOfTarget.equals(Optional.of(target.address)))
-        .forEach(target -> send(node, target, true));
+        .forEach(target -> send(node, target, true, UnaryOperator.identity()));
   }
 
-  private boolean send(DataNode node, DataNode target, boolean withoutTransaction) {
+  private boolean send(
+      DataNode node,
+      DataNode target,
+      boolean withoutTransaction,
+      UnaryOperator<LinkRequest.ChangeRole> variant) {
     boolean isItself =
         ctx.names.placeOf(target.address).equals(ctx.names.placeOf(node.address))
             || target.isAliasOf(node);
@@ -129,12 +144,13 @@ public record RoleCommands(EngineContext ctx, MonitoredMaster master) {
     }
     OptionalLong epoch = master.protocol().epochToFollow(target);
     node.send(
-        new LinkRequest.ChangeRole(
-            Optional.of(ctx.announced(target.address)),
-            Guard.OFF,
-            withoutTransaction,
-            epoch,
-            abortsFailover(node)));
+        variant.apply(
+            new LinkRequest.ChangeRole(
+                Optional.of(ctx.announced(target.address)),
+                Guard.OFF,
+                withoutTransaction,
+                epoch,
+                abortsFailover(node))));
     epoch.ifPresent(value -> resume(node, target, value));
     if (node.role.reported == Role.PRIMARY) {
       node.requestInfo(); // Read its last offset before the sync replaces it.

@@ -116,6 +116,11 @@ public final class FileState {
     return hadDualChannel && lacksRewrite ? Defect.GAP : Defect.NONE;
   }
 
+  /** Whether it is on, and has replaced the file from before the last full sync. */
+  boolean isRewritten() {
+    return isOn && !awaitsOwnRewrite;
+  }
+
   public List<ServerSetting> corrections() {
     return settings.corrections();
   }

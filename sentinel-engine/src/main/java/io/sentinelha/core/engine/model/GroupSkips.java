@@ -4,6 +4,7 @@ import io.sentinelha.core.engine.KeyStats;
 import io.sentinelha.core.engine.LastInfo;
 import io.sentinelha.core.engine.SkipMemory;
 import io.sentinelha.core.engine.SkipMemory.Errors;
+import io.sentinelha.core.engine.StockMemory;
 import io.sentinelha.core.engine.StockText;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,7 @@ public record GroupSkips(MonitoredMaster master) {
     } else if (saved.filter(memory()::showGap).isPresent() && mayHaveOldData(node)) {
       node.skips.inheritGap(node.info().wasNeverSynced());
     }
+    saved.ifPresent(errors -> followFile(node, before, errors));
     if (mayHaveCopiedGap(node)) {
       node.skips.inheritGap(true);
     }
@@ -34,6 +36,33 @@ public record GroupSkips(MonitoredMaster master) {
       update(node);
     }
     master.nodes().forEach(this::chooseInfo);
+  }
+
+  /** A full sync ends a gap in memory, but the file with that gap stays until it is replaced. */
+  private static void followFile(DataNode node, LastInfo before, Errors saved) {
+    if (before.runId().isEmpty()) {
+      node.skips.restoreGapEnd(saved.gapEnd());
+    }
+    if (!isOf(saved, node) && hasLoadedOlderFile(node, saved)) {
+      node.skips.inheritGap(false);
+    } else if (isOf(saved, node) && node.file.isRewritten()) {
+      node.skips.restoreGapEnd(0);
+    }
+  }
+
+  private static boolean hasLoadedOlderFile(DataNode node, Errors errors) {
+    return !node.info().isLoading()
+        && hasLoadedData(node)
+        && node.info().offset() < errors.gapEnd();
+  }
+
+  /** Whether a peer has seen this process complete, which this supervisor will soon learn. */
+  public boolean doesPeerClear(DataNode node) {
+    return peers()
+        .anyMatch(peer ->
+            peer.of(node.address)
+                .filter(errors -> isOf(errors, node) && !peer.showGap(errors))
+                .isPresent());
   }
 
   /** Whether this supervisor or a peer knows of errors that may have left a gap in its data. */
@@ -135,7 +164,8 @@ public record GroupSkips(MonitoredMaster master) {
     boolean isNeeded = saved.isPresent() || skips.settled() > 0 || !skips.causes().isEmpty();
     return hasReported && isNeeded && StockText.fits(node.info().runId())
         ? Optional.of(
-            new Errors(node.address, node.info().runId(), skips.settled(), skips.causes()))
+            new Errors(
+                node.address, node.info().runId(), skips.settled(), skips.gapEnd(), skips.causes()))
         : saved;
   }
 
@@ -159,10 +189,7 @@ public record GroupSkips(MonitoredMaster master) {
   }
 
   private Stream<SkipMemory> peers() {
-    return master.peerStates().stream()
-        .filter(peer -> peer.peer.link.isOpen())
-        .flatMap(peer -> peer.summary.last().stream())
-        .map(summary -> summary.memory().skips());
+    return new PeerMemories(master).all().map(StockMemory::skips);
   }
 
   private SkipMemory memory() {

@@ -55,6 +55,12 @@ public final class SkipCounter {
   /** The server's count of all error replies when {@link #failedCalls} was read. */
   private long repliesRead;
 
+  /** See {@link SkipMemory.Errors#gapEnd}. It outlasts the process, as the file does. */
+  private long gapEnd;
+
+  /** Whether this supervisor has ordered a full sync of this process. */
+  private boolean wasResynced;
+
   /** Whether its INFO must have the command statistics. */
   boolean needsFailedCalls;
 
@@ -70,6 +76,7 @@ public final class SkipCounter {
       inherited = before.runId().isEmpty() ? stats.unexpectedErrors() : 0;
       inheritedWithoutCalls = inherited == 0 ? OptionalLong.of(0) : OptionalLong.empty();
       causes = List.of();
+      wasResynced = false;
       startCounting();
     } else if (wasReset(stats)) {
       if (count > explained) {
@@ -82,6 +89,9 @@ public final class SkipCounter {
     if (leads) {
       settle(stats.unexpectedErrors());
     } else if (!isNewProcess && hasSynced(reply, before)) {
+      if (mayLackWrites()) {
+        gapEnd = stats.backlogStart().orElse(reply.upstream().offset().orElse(0) + 1);
+      }
       settle(count); // Later errors may have followed the sync.
     }
     count = stats.unexpectedErrors();
@@ -129,10 +139,14 @@ public final class SkipCounter {
                 .history()
                 .filter(own -> own.forkedAt() < 0 && !before.data().hasId(own.id()))
                 .isPresent();
+    // Only a full sync clears the previous ID.
+    boolean hasLostFork =
+        before.data().hasForked() && reply.history().filter(own -> own.forkedAt() < 0).isPresent();
     // Only a full sync starts a backlog beyond the position, or at it if there was one before.
     OptionalLong start = reply.keyStats().backlogStart();
     long position = before.offset() + (before.wasNeverSynced() ? 1 : 0);
     return (hasOtherHistory && reply.upstream().link().isUp() && !before.isLinked())
+        || (hasLostFork && reply.upstream().link().isUp())
         || (!start.equals(backlogStart) && start.orElse(0) > position);
   }
 
@@ -185,6 +199,15 @@ public final class SkipCounter {
     saved.causes().forEach(this::add);
   }
 
+  /** Takes over what this supervisor had saved about the server's disk. */
+  void restoreGapEnd(long offset) {
+    gapEnd = offset;
+  }
+
+  long gapEnd() {
+    return gapEnd;
+  }
+
   /** The process has the data of one with a gap, or may have. */
   void inheritGap(boolean isCertain) {
     add(isCertain ? SKIP : DOUBT);
@@ -220,5 +243,14 @@ public final class SkipCounter {
 
   boolean lacksWrites() {
     return causes.stream().anyMatch(cause -> !cause.equals(DOUBT) && !known.excuses(cause));
+  }
+
+  /** Whether a full sync would end its only doubt, and this supervisor has not tried that. */
+  public boolean needsResync() {
+    return !wasResynced && count == explained && causes.contains(DOUBT) && !lacksWrites();
+  }
+
+  public void resyncOrdered() {
+    wasResynced = true;
   }
 }

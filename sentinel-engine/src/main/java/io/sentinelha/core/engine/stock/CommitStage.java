@@ -140,7 +140,9 @@ record CommitStage(EngineContext ctx, MonitoredMaster master) {
 
   private void attach(DataNode node) {
     RoleCommands commands = new RoleCommands(ctx, master);
-    if (node.link.canSend(1) && commands.replicaOf(node, master.node())) {
+    if (node.link.canSend(1)
+        && !new Resync(ctx, master).order(node)
+        && commands.replicaOf(node, master.node())) {
       commands.announce(
           node, node.countsAsMaster() ? EventName.CONVERT_TO_SLAVE : EventName.FIX_SLAVE_CONFIG);
     }

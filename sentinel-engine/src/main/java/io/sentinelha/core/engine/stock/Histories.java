@@ -15,6 +15,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -191,17 +192,30 @@ record Histories(MonitoredMaster master) {
     return position(node).filter(at -> StockText.fits(at.id()));
   }
 
-  /** A saved run ID may belong to a server that has not answered yet. */
   private void saveWitnesses(List<String> ofPeer) {
-    List<String> running = master.nodes().stream().map(n -> n.info().runId()).toList();
-    Stream<String> kept =
-        memory().witnesses().stream().filter(id -> running.contains(id) || running.contains(""));
+    master.remember(
+        memory()
+            .withWitnesses(
+                runIds(
+                    memory().witnesses(),
+                    n -> isBeyondDoubt(n) || ofPeer.contains(n.info().runId())))
+            .withSetBack(
+                runIds(
+                    memory().setBack().stream().filter(id -> !running().contains(id)).toList(),
+                    n -> n.witness.mayBeSetBack())));
+  }
+
+  /** A saved run ID may belong to a server that has not answered yet. */
+  private List<String> runIds(List<String> saved, Predicate<DataNode> isAdded) {
+    List<String> running = running();
+    Stream<String> kept = saved.stream().filter(id -> running.contains(id) || running.contains(""));
     Stream<String> seen =
-        master.nodes().stream()
-            .filter(n -> isBeyondDoubt(n) || ofPeer.contains(n.info().runId()))
-            .map(n -> n.info().runId())
-            .filter(StockText::fits);
-    master.remember(memory().withWitnesses(Stream.concat(kept, seen).distinct().toList()));
+        master.nodes().stream().filter(isAdded).map(n -> n.info().runId()).filter(StockText::fits);
+    return Stream.concat(kept, seen).distinct().toList();
+  }
+
+  private List<String> running() {
+    return master.nodes().stream().map(n -> n.info().runId()).toList();
   }
 
   /** A master that has started with its role is not, while a replica may show that it lost data. */

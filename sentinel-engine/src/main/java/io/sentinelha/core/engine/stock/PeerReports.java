@@ -66,16 +66,16 @@ record PeerReports(MonitoredMaster master) {
 
   /** Of this supervisor and its peers, where they have one. */
   List<ReplicaSetRecord> replicaSets() {
-    return memories().flatMap(Optional::stream).toList();
+    return savedSets().flatMap(Optional::stream).toList();
   }
 
   /** Whether all have this record. */
   boolean agreeOn(ReplicaSetRecord saved) {
-    return memories()
+    return savedSets()
         .allMatch(own -> own.filter(r -> r.version().equals(saved.version())).isPresent());
   }
 
-  private Stream<Optional<ReplicaSetRecord>> memories() {
+  private Stream<Optional<ReplicaSetRecord>> savedSets() {
     return Stream.concat(
         Stream.of(master.stock.memory().replicaSet()),
         counted()

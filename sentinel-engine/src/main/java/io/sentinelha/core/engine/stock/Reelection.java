@@ -16,11 +16,12 @@ import io.sentinelha.core.engine.model.ServerFence;
 import io.sentinelha.quorum.stock.Commit;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * Keeps a working master in a new epoch, to attach servers to it or to change the replica set. Only
- * an elected leader may attach a server, because its fence may belong to a failover that this
- * supervisor has missed.
+ * Keeps a working master in a new epoch, to attach servers to it, to resync one, or to change the
+ * replica set. Only an elected leader may attach a server, because its fence may belong to a
+ * failover that this supervisor has missed.
  */
 record Reelection(EngineContext ctx, MonitoredMaster master) {
 
@@ -33,7 +34,9 @@ record Reelection(EngineContext ctx, MonitoredMaster master) {
       return;
     }
     RetryBackoff retry = master.stock.changeRetry;
-    boolean changesSet = new ReplicaSetProposals(ctx, master).needsElection();
+    boolean changesSet =
+        new ReplicaSetProposals(ctx, master).needsElection()
+            || new Resync(ctx, master).candidate().isPresent();
     boolean isChangeDue =
         changesSet && retry.isDue(ctx.now) && ctx.isDue(changedAt() + leftBehindMillis());
     if (!changesSet && ctx.now > changedAt() + 2 * Timings.UNATTENDED_SWITCH) {
@@ -81,8 +84,9 @@ record Reelection(EngineContext ctx, MonitoredMaster master) {
     if (Commit.mayKeepMaster(isCertain, isRead && node.countsAsMaster())) {
       Fences fences = new Fences(ctx, master);
       List<DataNode> misled =
-          new CommitStage(ctx, master)
-              .astray()
+          Stream.concat(
+                  new CommitStage(ctx, master).astray(),
+                  new Resync(ctx, master).candidate().stream())
               .filter(n -> n.info().isReplica() && fences.isUnfenced(n))
               .toList();
       misled.forEach(fences::fence);

@@ -2,9 +2,11 @@ package io.sentinelha.core.engine.stock;
 
 import io.sentinelha.core.engine.EngineTime;
 import io.sentinelha.core.engine.LastInfo;
+import io.sentinelha.core.engine.StockMemory;
 import io.sentinelha.core.engine.failover.Fencing;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.MonitoredMaster;
+import io.sentinelha.core.engine.model.PeerMemories;
 import io.sentinelha.quorum.stock.WitnessRule;
 import io.sentinelha.quorum.stock.WitnessRule.Link;
 import io.sentinelha.quorum.stock.WitnessRule.Observation;
@@ -18,8 +20,9 @@ record Witnesses(MonitoredMaster master) {
 
   /** Applies a node's INFO. This runs at every level, so that a group can be raised to lossless. */
   void reported(DataNode node, LastInfo before) {
-    if (!node.info().replicatesFrom().equals(before.replicatesFrom())
-        && (isChained(node) || hasSyncedBeforeFence(node, before))) {
+    if ((before.runId().isEmpty() && isSetBack(node, master.stock.memory()))
+        || (!node.info().replicatesFrom().equals(before.replicatesFrom())
+            && (isChained(node) || hasSyncedBeforeFence(node, before)))) {
       node.witness.chained(node.info().receivedAt());
     }
     node.witness.roleReported(!node.info().isReplica());
@@ -94,12 +97,18 @@ record Witnesses(MonitoredMaster master) {
     if (node.data().history().isEmpty()
         || node.info().isLoading()
         || node.witness.mayBeSetBack()
+        || (node.isFenced()
+            && new PeerMemories(master).all().anyMatch(peer -> isSetBack(node, peer)))
         || hasLostData(node)) {
       return Observation.LACKS_DATA;
     }
     return node.witness.hasCaughtUp() || isSaved(node)
         ? Observation.CAUGHT_UP
         : Observation.NOTHING;
+  }
+
+  private static boolean isSetBack(DataNode node, StockMemory memory) {
+    return memory.setBack().contains(node.info().runId());
   }
 
   private boolean isSaved(DataNode node) {
