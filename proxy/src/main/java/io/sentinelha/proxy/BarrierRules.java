@@ -59,9 +59,19 @@ final class BarrierRules {
         : Optional.empty();
   }
 
+  /**
+   * Whether writes need a confirmation. Unless wait-replicas says so, they do until the supervisors
+   * have shown that the group is no lossless group of Redis or Valkey.
+   */
+  boolean waits() {
+    return section.waitReplicas.isDefault()
+        ? !(agreed.confirmers() instanceof AnyReplica)
+        : section.waitReplicas.value() > 0;
+  }
+
   /** The larger of wait-replicas and the supervisors' k. */
   long confirmations() {
-    return Math.max(section.waitReplicas.value(), agreed.confirmers().confirmations());
+    return Math.max(Math.max(1, section.waitReplicas.value()), agreed.confirmers().confirmations());
   }
 
   void onAnswer(HostPort from, long ticket, RuleAnswer answer, SupervisorReport report) {
@@ -82,7 +92,7 @@ final class BarrierRules {
         agreed.confirmers() instanceof Members members
             ? confirmations() + " of the replica set " + members.rule().set().members()
             : whyAnyReplicaCounts().map(why -> "any replica, because " + why).orElse(logged);
-    if (section.waitReplicas.value() > 0 && !who.equals(logged)) {
+    if (waits() && !who.equals(logged)) {
       logged = who;
       log.info("The proxy has writes to {} confirmed by {}", section.name, who);
     }

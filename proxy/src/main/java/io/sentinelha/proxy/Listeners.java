@@ -83,6 +83,7 @@ final class Listeners {
       closersOf(service).add(() -> socket.close(CLOSE_MILLIS));
       log.info("unixsocket of {}: {}", master.name, file);
     }
+    service.offer.isListening = true;
   }
 
   private ServerBootstrap bootstrap(MasterService service, Purpose purpose, boolean tls) {
@@ -161,6 +162,7 @@ final class Listeners {
   }
 
   synchronized void close(MasterService service) {
+    service.offer.isListening = false;
     closersOf(service).forEach(Runnable::run);
     closers.remove(service);
   }

@@ -60,6 +60,7 @@ final class MasterService {
   final SubscriberProgress subscribers;
   final ConnectFailures connectFailures;
   final BarrierRules rules;
+  final ProxyOffer offer;
 
   /** Empty without a source. */
   final Optional<StandbyLink> link;
@@ -96,6 +97,7 @@ final class MasterService {
     this.supervisors = new KnownSupervisors(section.supervisors());
     this.rules = new BarrierRules(section, () -> onEachGroup(SessionGroup::onRuleChanged));
     ProxyConfig config = resources.config;
+    this.offer = new ProxyOffer(config, section);
     this.connectFailures = new ConnectFailures(section.name, resources::nowMillis);
     this.limits =
         new SessionLimits(
@@ -216,6 +218,9 @@ final class MasterService {
           new Routes(routes.number + 1, router.epoch(), toMaster, toReplicas, readOnly, isNarrow),
           now);
     }
+    if (!routes.master.open().isEmpty()) {
+      master.ifPresent(at -> offer.onServing(at, hostTowardMaster(), now));
+    }
     subscribers.follow(router.target());
     updateProbes(now); // Sessions learn of a new route before a closed probe answers them.
     watchers.values().forEach(SupervisorWatcher::reportProgress);
@@ -306,7 +311,7 @@ final class MasterService {
 
   /** The fields of SENTINEL PROXY HEALTH. */
   List<String> health() {
-    boolean confirms = section.waitReplicas.value() > 0;
+    boolean confirms = rules.waits();
     boolean waits = confirms && groups.values().stream().allMatch(SessionGroup::confirmsAllWrites);
     List<String> fields = new ArrayList<>(problems.fields());
     fields.addAll(List.of("wait-replicas", Long.toString(waits ? rules.confirmations() : 0)));
@@ -316,8 +321,15 @@ final class MasterService {
     fields.addAll(List.of("user", section.serverUser()));
     fields.addAll(List.of("clients", Integer.toString(resources.clients.get())));
     fields.addAll(List.of("maxclients", Long.toString(resources.maxClients)));
-    fields.addAll(List.of("host", master.map(probes::get).map(ServerProbe::localHost).orElse("")));
+    fields.addAll(List.of("host", hostTowardMaster()));
+    if (waits) {
+      fields.addAll(offer.fields(resources.nowMillis(), holdMillis));
+    }
     return fields;
+  }
+
+  private String hostTowardMaster() {
+    return master.map(probes::get).map(ServerProbe::localHost).orElse("");
   }
 
   void unblock(Backend server, long clientId, Consumer<Boolean> accepted) {

@@ -189,7 +189,7 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Ups
     }
   }
 
-  /** Whether it was opened before a reload turned wait-replicas on or off. */
+  /** Whether it was opened before the proxy began or ceased to wait for replicas. */
   boolean isOutdated(boolean waits) {
     return toMaster && !scanOnly && waits != (barrier != null);
   }

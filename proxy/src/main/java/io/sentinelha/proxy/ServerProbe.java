@@ -230,8 +230,7 @@ final class ServerProbe implements AdminConnection.Listener {
     setProblem(Kind.UNREACHABLE, "");
     setProblem(Kind.LOGIN_REFUSED, loginRefusal.isEmpty() ? refusal("INFO", reply) : loginRefusal);
     // After a refused AUTH, a server whose default user needs no password still confirms writes.
-    boolean cannotConfirm =
-        service.section.waitReplicas.value() > 0 && refusal("INFO", reply).startsWith("NOAUTH");
+    boolean cannotConfirm = service.rules.waits() && refusal("INFO", reply).startsWith("NOAUTH");
     setProblem(Kind.CONFIRMATION_REFUSED, cannotConfirm ? refusal("INFO", reply) : "");
     Map<String, String> info = RespClient.info(reply);
     boolean isReplica = info.getOrDefault("role", "").equals("slave");

@@ -197,7 +197,7 @@ final class SessionGroup {
 
   /** The master's barrier, which may still be connecting; null if writes need no confirmation. */
   @Nullable ReplicationBarrier barrier(Backend master) {
-    if (service.section.waitReplicas.value() == 0) {
+    if (!service.rules.waits()) {
       hasUngated = true;
       return null;
     }
@@ -220,6 +220,7 @@ final class SessionGroup {
 
   void onRuleChanged() {
     barriers.values().forEach(ReplicationBarrier::onRuleChanged);
+    followWaitReplicas();
   }
 
   List<ClientEntry> entries() {
@@ -299,11 +300,11 @@ final class SessionGroup {
   }
 
   /**
-   * After a reload of wait-replicas, clients get new connections to the master. If it was turned
-   * off, that only saves time, so it waits until a client would not notice.
+   * When the proxy begins or ceases to wait, clients get new connections to the master. If it has
+   * ceased, that only saves time, so it waits until a client would not notice.
    */
   private void followWaitReplicas() {
-    boolean waits = service.section.waitReplicas.value() > 0;
+    boolean waits = service.rules.waits();
     if (routes.master().held() || (waits ? !hasUngated : barriers.isEmpty())) {
       return;
     }

@@ -75,7 +75,7 @@ final class SupervisorReplies {
               text(field(answer, "id")),
               number(answer, "votes") != 0,
               (int) number(answer, "voters"),
-              rule.isPresent() ? Kind.RULE : text.isEmpty() ? Kind.NO_RULE : Kind.MALFORMED,
+              rule.isPresent() ? Kind.RULE : text.isEmpty() ? Kind.NO_RULE : Kind.UNREADABLE,
               rule);
         });
   }
@@ -93,6 +93,11 @@ final class SupervisorReplies {
     return master instanceof RespValue.ErrorReply
         ? OptionalLong.empty()
         : OptionalLong.of(Math.min(number(master, "down-after-milliseconds"), Integer.MAX_VALUE));
+  }
+
+  /** From the reply to SENTINEL MASTER: whether the group is lossless only through its proxies. */
+  static boolean needsProxy(RespValue master) {
+    return find(master, "proxy-confirms-writes").isPresent();
   }
 
   /** The reply to SENTINEL REPLICAS or SENTINELS. */

@@ -219,7 +219,10 @@ final class SupervisorWatcher implements AdminConnection.Listener {
         last ->
             deliver(
                 () -> SupervisorReplies.report(replies.get(0), replies.get(1), last),
-                () -> kind.map(this::withoutRule)));
+                () ->
+                    kind.map(given ->
+                            SupervisorReplies.needsProxy(replies.get(0)) ? Kind.UNREADABLE : given)
+                        .map(this::withoutRule)));
   }
 
   private void deliver(

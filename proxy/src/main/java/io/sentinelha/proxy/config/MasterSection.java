@@ -30,7 +30,14 @@ public final class MasterSection {
 
   public final LongSetting serverTimeout = millis("server-timeout", 10_000, 1_000);
   public final LongSetting waitTimeout = millis("wait-timeout", 2_000, 1);
-  public final LongSetting waitReplicas = settings.add(LongSetting.of("wait-replicas", 0, 0, 100));
+
+  /** -1 while it is unset: the proxy then follows the group's write-safety. */
+  public final LongSetting waitReplicas =
+      settings.add(LongSetting.of("wait-replicas", -1, -1, 100));
+
+  /** The port by which applications reach it, if that differs; otherwise 0. */
+  public final LongSetting announcePort = port("announce-port", 0);
+
   public final TextSetting unixSocket = settings.add(TextSetting.of("unixsocket", ""));
   public final TextSetting unixMode = settings.add(TextSetting.fileMode("unixsocketperm"));
   public final SourceSection source = new SourceSection(settings);

@@ -28,6 +28,10 @@ public final class ProxyConfig {
   /** Replaces {@code bind} for the ports without TLS, unless it is empty. */
   final TextSetting plainBind = settings.add(TextSetting.words("plain-bind", "", String::strip));
 
+  /** The host by which applications reach it; empty for its own address. */
+  public final TextSetting announceIp =
+      settings.add(TextSetting.phrase("announce-ip", "", ProxyConfig::checkedName));
+
   public final TextSetting zone = settings.add(TextSetting.of("zone", ""));
   public final BoolSetting tlsReplication = settings.add(new BoolSetting("tls-replication", false));
   public final BoolSetting reusePort = settings.add(new BoolSetting("reuse-port", false));
@@ -103,6 +107,13 @@ public final class ProxyConfig {
   public boolean listensWithTls() {
     return masters.stream()
         .anyMatch(m -> m.tlsPort.value() + m.tlsReplicaPort.value() + m.source.tlsPort.value() > 0);
+  }
+
+  private static String checkedName(String host) {
+    if (!host.matches("[\\w.:-]{0,255}")) {
+      throw new IllegalArgumentException("argument must be a host name or an IP address");
+    }
+    return host;
   }
 
   /** Libraries split the address at its colon, so they take no IPv6 address. */

@@ -60,7 +60,7 @@ public final class RuleAgreement {
   public void onAnswer(HostPort from, long ticket, RuleAnswer answer, SupervisorReport report) {
     received.put(from, new Received(ticket, answer, report));
     switch (answer.kind()) {
-      case RULE, MALFORMED -> withRule.add(answer.supervisor());
+      case RULE, UNREADABLE -> withRule.add(answer.supervisor());
       case NO_RULE, NO_REPLICA_SET -> withRule.remove(answer.supervisor());
       case REFUSED -> {}
     }
@@ -140,7 +140,7 @@ public final class RuleAgreement {
     return switch (answer.kind()) {
       case NO_RULE, NO_REPLICA_SET -> true;
       case REFUSED -> withRule.isEmpty();
-      case RULE, MALFORMED -> false;
+      case RULE, UNREADABLE -> false;
     };
   }
 

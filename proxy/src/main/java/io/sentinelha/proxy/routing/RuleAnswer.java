@@ -19,8 +19,8 @@ public record RuleAnswer(
     /** A redis-sentinel, for example. The servers that it lists stand in for its rule. */
     NO_REPLICA_SET("the supervisors keep no replica set"),
     REFUSED("the supervisors refuse its SENTINEL PROXY REPORT"),
-    /** It has a rule that this proxy cannot read. */
-    MALFORMED("");
+    /** It has a rule that this proxy cannot read, or may not ask for. */
+    UNREADABLE("");
 
     /** Why the proxy counts every replica if most answers are of this kind. */
     final String consequence;

@@ -21,7 +21,7 @@ final class ProxyReplies {
           "MASTERDOWN The proxy found no server within its hold-timeout. The command was not"
               + " executed");
   static final String CANNOT_CONFIRM =
-      error("ERR this command is not available through a proxy with wait-replicas");
+      error("ERR this command is not available through a proxy that waits for replicas");
   static final String STATE_TOO_LARGE =
       error("ERR subscriptions and settings exceed the proxy's client-query-buffer-limit");
 

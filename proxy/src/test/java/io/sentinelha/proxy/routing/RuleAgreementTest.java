@@ -155,8 +155,8 @@ final class RuleAgreementTest {
     give("s2", 1, RuleAnswer.without("s2", 3, Kind.REFUSED), "m:1");
     assertThat(on(1)).isEqualTo(new AnyReplica(Kind.REFUSED.consequence));
 
-    give("s1", 1, RuleAnswer.without("s1", 3, Kind.MALFORMED), "m:1");
-    give("s2", 1, RuleAnswer.without("s2", 3, Kind.MALFORMED), "m:1");
+    give("s1", 1, RuleAnswer.without("s1", 3, Kind.UNREADABLE), "m:1");
+    give("s2", 1, RuleAnswer.without("s2", 3, Kind.UNREADABLE), "m:1");
     assertThat(on(1)).isInstanceOf(Confirmers.Undecided.class);
   }
 

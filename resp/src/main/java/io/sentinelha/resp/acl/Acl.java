@@ -242,6 +242,12 @@ public final class Acl implements AccessControl {
     return denial == null ? null : denial.detailedMessage();
   }
 
+  /** Whether the client's user may run a command, with some keys and channels. */
+  public boolean allows(ServerClient client, Command command) {
+    ServerUser user = users.get(client.user());
+    return user != null && user.allows(command);
+  }
+
   // --- Users ---
 
   @Override

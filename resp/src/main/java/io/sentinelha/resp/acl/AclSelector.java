@@ -95,12 +95,14 @@ final class AclSelector {
     firstArguments.put(command, words);
   }
 
+  /** Whether the command is allowed, whatever its first argument. */
+  boolean allows(Command command) {
+    return allCommands || commands.get(command.number());
+  }
+
   /** Null if the request is allowed. */
   @Nullable AclDenial check(Command command, Args args) {
-    if (!allCommands
-        && !command.has(CommandFlag.NO_AUTH)
-        && !commands.get(command.number())
-        && !hasFirstArgument(command, args)) {
+    if (!allows(command) && !command.has(CommandFlag.NO_AUTH) && !hasFirstArgument(command, args)) {
       return new AclDenial(AclDenial.Kind.COMMAND, command.fullName(), 0);
     }
     AclDenial denial = allKeys ? null : checkKeys(command, args);

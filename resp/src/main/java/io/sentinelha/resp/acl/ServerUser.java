@@ -61,6 +61,10 @@ final class ServerUser implements UserTable.Entry {
     return root().allowsEverything();
   }
 
+  boolean allows(Command command) {
+    return selectors.stream().anyMatch(selector -> selector.allows(command));
+  }
+
   /** Null if the request is allowed. */
   @Nullable AclDenial check(Command command, Args args) {
     AclDenial worst = null;

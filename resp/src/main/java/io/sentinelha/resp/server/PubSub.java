@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Tracks Pub/Sub subscriptions and delivers messages. */
 public final class PubSub {
@@ -136,6 +137,11 @@ public final class PubSub {
 
   /** Delivers a message and returns the number of deliveries. */
   public int publish(Bytes channel, byte[] message) {
+    return publish(channel, message, _ -> true);
+  }
+
+  /** The same, but only to some of the subscribers. All are counted. */
+  public int publish(Bytes channel, byte[] message, Predicate<ServerClient> isFor) {
     Consumer<byte[]> own = internalListeners.get(channel);
     if (own != null) {
       own.accept(message);
@@ -144,7 +150,11 @@ public final class PubSub {
     int receivers = 0;
     Set<ServerClient> direct = channels.get(channel);
     if (direct != null) {
-      direct.forEach(client -> deliver(client, MESSAGE, name, message));
+      for (ServerClient client : direct) {
+        if (isFor.test(client)) {
+          deliver(client, MESSAGE, name, message);
+        }
+      }
       receivers += direct.size();
     }
     for (Map.Entry<Bytes, Pattern> entry : patterns.entrySet()) {
@@ -152,8 +162,10 @@ public final class PubSub {
       if (pattern.glob().matches(channel)) {
         byte[] text = entry.getKey().toArray();
         for (ServerClient client : pattern.clients()) {
-          push(client, to -> to.push(4).bulk(PMESSAGE).bulk(text).bulk(name).bulk(message));
-          client.transport().scheduleFlush();
+          if (isFor.test(client)) {
+            push(client, to -> to.push(4).bulk(PMESSAGE).bulk(text).bulk(name).bulk(message));
+            client.transport().scheduleFlush();
+          }
         }
         receivers += pattern.clients().size();
       }

@@ -7,6 +7,7 @@ import io.sentinelha.cli.client.GroupAddresses;
 import io.sentinelha.cli.client.NodeConnection;
 import io.sentinelha.cli.client.SupervisorClient;
 import io.sentinelha.core.acl.AclRules;
+import io.sentinelha.core.acl.StandardUser;
 import io.sentinelha.core.engine.Credentials;
 import io.sentinelha.core.engine.Endpoint;
 import java.io.IOException;
@@ -37,7 +38,7 @@ final class LinkUser {
   }
 
   static String nameIn(GroupPlan plan) {
-    return "link-" + plan.id();
+    return StandardUser.LINK_PREFIX + plan.id();
   }
 
   Credentials login() {

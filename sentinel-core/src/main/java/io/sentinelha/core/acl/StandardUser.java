@@ -47,6 +47,9 @@ public enum StandardUser {
   /** For applications that send only a password. Its rights must satisfy {@code AofReplay}. */
   DEFAULT(APP.onDataNodes, APP.onSupervisors);
 
+  /** What the name of a standby's user at its source begins with. */
+  public static final String LINK_PREFIX = "link-";
+
   private final String onDataNodes;
   private final String onSupervisors;
 

@@ -1,5 +1,6 @@
 package io.sentinelha.core.command;
 
+import io.sentinelha.core.command.ApplicationView.ProxyLookup;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -30,16 +32,20 @@ record InspectionCommands(Supplier<SupervisorView> view, LongSupplier clock, Pro
 
   void addressByName(CommandCall call) {
     String name = call.args().text(NAME);
-    answer(call, new PlannedSwitches(view).isHeldBack(name), reply -> writeAddress(reply, name));
+    ProxyLookup proxies = ApplicationView.proxiesFor(call);
+    answer(
+        call,
+        new PlannedSwitches(view).isHeldBack(name),
+        reply -> writeAddress(reply, name, proxies));
   }
 
-  private void writeAddress(ReplyBuffer reply, String name) {
+  private void writeAddress(ReplyBuffer reply, String name, ProxyLookup proxies) {
     PrimaryView master = view.get().primaries().get(name);
     if (master == null || master.heldBackBy().isPresent()) {
       reply.nilArray();
       return;
     }
-    Endpoint address = master.address();
+    Endpoint address = proxies.of(master).orElse(master.address());
     reply.array(2).bulk(address.host()).bulk((long) address.port());
   }
 
@@ -48,7 +54,8 @@ record InspectionCommands(Supplier<SupervisorView> view, LongSupplier clock, Pro
     Collection<PrimaryView> all = view.get().primaries().values();
     long now = clock.getAsLong();
     reply.array(all.size());
-    all.forEach(master -> InstanceFields.write(reply, master, Map.of(), now));
+    ProxyLookup proxies = ApplicationView.proxiesFor(call);
+    all.forEach(master -> InstanceFields.write(reply, master, proxies.of(master), Map.of(), now));
   }
 
   /**
@@ -61,7 +68,8 @@ record InspectionCommands(Supplier<SupervisorView> view, LongSupplier clock, Pro
     boolean waits =
         switches.isHeldBack(name)
             || (SentinelServer.isLettuce(call.client()) && switches.isInProgress(name));
-    answer(call, waits, reply -> writeMaster(reply, name));
+    ProxyLookup proxies = ApplicationView.proxiesFor(call);
+    answer(call, waits, reply -> writeMaster(reply, name, proxies));
   }
 
   private void answer(CommandCall call, boolean waits, Consumer<ReplyBuffer> writer) {
@@ -75,12 +83,13 @@ record InspectionCommands(Supplier<SupervisorView> view, LongSupplier clock, Pro
     }
   }
 
-  private void writeMaster(ReplyBuffer reply, String name) {
+  private void writeMaster(ReplyBuffer reply, String name, ProxyLookup proxies) {
     PrimaryView master = view.get().primaries().get(name);
     if (master == null) {
       reply.error(NO_SUCH_MASTER.text());
     } else {
-      InstanceFields.write(reply, master, forOtherSite(master), clock.getAsLong());
+      InstanceFields.write(
+          reply, master, proxies.of(master), forOtherSite(master), clock.getAsLong());
     }
   }
 
@@ -99,7 +108,8 @@ record InspectionCommands(Supplier<SupervisorView> view, LongSupplier clock, Pro
     List<NodeView> shown =
         master.replicas().stream().filter(replica -> replica.info().status().announced()).toList();
     reply.array(shown.size());
-    shown.forEach(replica -> InstanceFields.write(reply, master, replica, now));
+    Optional<Endpoint> proxy = ApplicationView.proxiesFor(call).of(master);
+    shown.forEach(replica -> InstanceFields.write(reply, master, proxy, replica, now));
   }
 
   void peers(CommandCall call) {

@@ -28,11 +28,19 @@ final class InstanceFields {
     this.now = now;
   }
 
-  static void write(ReplyBuffer reply, PrimaryView master, Map<String, String> more, long now) {
+  static void write(
+      ReplyBuffer reply,
+      PrimaryView master,
+      Optional<Endpoint> proxy,
+      Map<String, String> more,
+      long now) {
     InstanceFields fields = new InstanceFields(now);
     NodeView node = master.node();
     fields.identity(
-        master.name(), node.address(), node.info().runId(), InstanceFlags.of(master, now));
+        master.name(),
+        proxy.orElse(node.address()),
+        node.info().runId(),
+        InstanceFlags.of(master, now));
     fields.link(
         node.link(), 1, master.isFailingOver() ? Optional.of(master.failover()) : Optional.empty());
     fields.downTimes(master.node().downSince(), master.objectivelyDownSince());
@@ -54,11 +62,13 @@ final class InstanceFields {
           fields.add("failover-paused-for", restraint.millisLeft(now));
           fields.add("failover-paused-reason", restraint.reason());
         });
+    master.proxies().rule().ifPresent(_ -> fields.add("proxy-confirms-writes", 1));
     more.forEach(fields::add);
     fields.writeTo(reply);
   }
 
-  static void write(ReplyBuffer reply, PrimaryView master, NodeView replica, long now) {
+  static void write(
+      ReplyBuffer reply, PrimaryView master, Optional<Endpoint> proxy, NodeView replica, long now) {
     InstanceFields fields = new InstanceFields(now);
     Endpoint address = replica.address();
     fields.identity(
@@ -69,8 +79,11 @@ final class InstanceFields {
     fields.reports(replica);
     fields.add("master-link-down-time", replica.info().linkDownMillis());
     fields.add("master-link-status", replica.info().status().isUp() ? "ok" : "err");
-    fields.add("master-host", replica.follows().map(Endpoint::host).orElse(UNKNOWN));
-    fields.add("master-port", replica.follows().map(Endpoint::port).orElse(0));
+    // Redisson skips a replica that names another master than the one that it was given.
+    Optional<Endpoint> source =
+        replica.follows().map(at -> proxy.filter(_ -> at.isReachable()).orElse(at));
+    fields.add("master-host", source.map(Endpoint::host).orElse(UNKNOWN));
+    fields.add("master-port", source.map(Endpoint::port).orElse(0));
     fields.add("slave-priority", replica.info().priority());
     fields.add("slave-repl-offset", replica.info().offset());
     fields.add("replica-announced", replica.info().status().announced() ? 1 : 0);

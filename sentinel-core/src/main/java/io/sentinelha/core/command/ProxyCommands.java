@@ -1,5 +1,6 @@
 package io.sentinelha.core.command;
 
+import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.ProxyProgress;
 import io.sentinelha.core.engine.ProxyState;
@@ -36,7 +37,7 @@ record ProxyCommands(
   private static final Pattern ZONE = Pattern.compile("\\P{Cntrl}{0,300}");
   private static final Pattern TEXT = Pattern.compile("\\P{Cntrl}{0,2000}");
   private static final int MAX_LINK_ARGUMENTS = 101;
-  private static final int MAX_REASON_LENGTH = 200;
+  private static final int MAX_REASON_LENGTH = 300;
   private static final Pattern NUMBER = Pattern.compile("\\d{1,18}");
 
   void handle(CommandCall call) {
@@ -108,8 +109,16 @@ record ProxyCommands(
     String verdict = fields.get("members-only");
     if (verdict != null) {
       Optional<String> whyNot = verdict.equals("yes") ? Optional.empty() : Optional.of(verdict);
-      engine.post(new Event.ProxyCounts(name, id, whyNot));
+      engine.post(new Event.ProxyCounts(name, id, whyNot, offer(fields)));
     }
+  }
+
+  private static Optional<ProxyState.Offer> offer(Map<String, String> fields) {
+    String started = fields.getOrDefault("started", "");
+    return Endpoint.parse(fields.getOrDefault("announce", ""))
+        .filter(
+            address -> TOKEN.matcher(address.host()).matches() && NUMBER.matcher(started).matches())
+        .map(address -> new ProxyState.Offer(address, Long.parseLong(started)));
   }
 
   /** A reason may quote any error, and must not make the whole report invalid. */

@@ -40,20 +40,21 @@ record SentinelInfo(Supplier<SupervisorView> view, LongSupplier clock, ProcessAc
     List<String> parts = new ArrayList<>();
     for (String section : SECTIONS) {
       if (all || wanted.contains(section)) {
-        parts.add(section(section, call.server()));
+        parts.add(section(section, call));
       }
     }
     // A bulk string in RESP3 too: unlike a data node, Redis Sentinel never sends it verbatim.
     reply.bulk(String.join("\r\n", parts));
   }
 
-  private String section(String name, CommandServer server) {
+  private String section(String name, CommandCall call) {
+    CommandServer server = call.server();
     return switch (name) {
       case "server" -> server();
       case "clients" -> clients(server);
       case "stats" -> stats(server.stats());
       case "cpu" -> cpu();
-      default -> sentinel();
+      default -> sentinel(ApplicationView.proxiesFor(call));
     };
   }
 
@@ -136,7 +137,7 @@ record SentinelInfo(Supplier<SupervisorView> view, LongSupplier clock, ProcessAc
     return new Lines("CPU").with("used_cpu_sys", "0.000000").with("used_cpu_user", seconds).text();
   }
 
-  private String sentinel() {
+  private String sentinel(ApplicationView.ProxyLookup proxies) {
     SupervisorView now = view.get();
     boolean tilt = now.tiltSince() >= 0;
     List<PendingScript> scripts = host.scripts();
@@ -152,20 +153,20 @@ record SentinelInfo(Supplier<SupervisorView> view, LongSupplier clock, ProcessAc
             .with("sentinel_simulate_failure_flags", now.simulatedFailures());
     int n = 0;
     for (PrimaryView master : now.primaries().values()) {
-      lines.with("master" + n++, line(master));
+      lines.with("master" + n++, line(master, proxies.of(master).orElse(master.node().address())));
     }
     return lines.text();
   }
 
-  private static String line(PrimaryView master) {
+  private static String line(PrimaryView master, Endpoint address) {
     return "name="
         + master.name()
         + ",status="
         + master.status()
         + ",address="
-        + master.node().address().host() // Without brackets even for IPv6, for compatibility.
+        + address.host() // Without brackets even for IPv6, for compatibility.
         + ":"
-        + master.node().address().port()
+        + address.port()
         + ",slaves="
         + master.replicas().size()
         + ",sentinels="

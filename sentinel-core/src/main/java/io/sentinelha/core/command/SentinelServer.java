@@ -2,6 +2,7 @@ package io.sentinelha.core.command;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.Bytes;
 import io.sentinelha.resp.CommandError;
@@ -26,6 +27,8 @@ import io.sentinelha.resp.server.loop.TaskScheduler;
 import io.sentinelha.resp.server.stats.CommandServerStats;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -67,6 +70,7 @@ public final class SentinelServer extends CommandServer {
         }
       };
   private final Consumer<String> onRejected;
+  private final Supplier<SupervisorView> view;
   private final Acl acl;
   private long failedChecks;
 
@@ -85,6 +89,7 @@ public final class SentinelServer extends CommandServer {
       Consumer<String> onRejected) {
     super(ServerClock.SYSTEM, random, scheduler, new CommandServerStats());
     this.onRejected = onRejected;
+    this.view = commands.view();
     CommandRegistry registry = registry();
     registry.table(SentinelServer.class, TABLE);
     ClientTracking.register(registry, client -> {}); // There are no keys to track.
@@ -129,8 +134,24 @@ public final class SentinelServer extends CommandServer {
 
   /** Publishes an event to subscribers. Thread-safe. */
   public void publish(String channel, String message) {
-    byte[] text = message.getBytes(UTF_8);
-    scheduler().after(0, () -> pubSub().publish(Bytes.utf8(channel), text));
+    ApplicationView.Message event = new ApplicationView.Message(channel, message);
+    Optional<ApplicationView.Message> translated = ApplicationView.translate(view.get(), event);
+    scheduler()
+        .after(
+            0,
+            () -> {
+              if (translated.equals(Optional.of(event))) {
+                deliver(event, _ -> true);
+              } else {
+                deliver(event, client -> !ApplicationView.includes(this, client));
+                translated.ifPresent(
+                    other -> deliver(other, client -> ApplicationView.includes(this, client)));
+              }
+            });
+  }
+
+  private void deliver(ApplicationView.Message event, Predicate<ServerClient> isFor) {
+    pubSub().publish(Bytes.utf8(event.channel()), event.text().getBytes(UTF_8), isFor);
   }
 
   /**

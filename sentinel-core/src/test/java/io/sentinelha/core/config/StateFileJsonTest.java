@@ -59,7 +59,8 @@ final class StateFileJsonTest {
                 List.of(
                     new SkipMemory.Errors(new Endpoint("::1", 2), "r2", 3, 70, List.of()),
                     new SkipMemory.Errors(
-                        new Endpoint("db3", 3), "r3", 0, 0, List.of("skip", "bf.add@1f")))));
+                        new Endpoint("db3", 3), "r3", 0, 0, List.of("skip", "bf.add@1f")))),
+            Optional.of(new Endpoint("db2", 7379)));
     SavedRole role =
         SavedRole.parse("4,standby@3,standby@3 aaaa:100")
             .orElseThrow()

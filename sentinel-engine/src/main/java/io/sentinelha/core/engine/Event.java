@@ -383,7 +383,9 @@ public sealed interface Event
    *
    * @param whyNot empty if that is so
    */
-  record ProxyCounts(String name, String id, Optional<String> whyNot) implements Event {}
+  record ProxyCounts(
+      String name, String id, Optional<String> whyNot, Optional<ProxyState.Offer> offer)
+      implements Event {}
 
   /** A proxy reports on its link to a standby's source. */
   record LinkReported(String name, String proxyId, LinkStatus status, Map<String, String> fields)

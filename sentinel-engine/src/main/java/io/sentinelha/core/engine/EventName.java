@@ -31,6 +31,7 @@ public enum EventName {
   FIX_SLAVE_CONFIG("+fix-slave-config", Level.NOTICE),
   GROUP_ROLE("+group-role"),
   GUARD_FIX("+guard-fix"),
+  ANNOUNCE_PROXY("+announce-proxy"),
   AOF_FIX("+aof-fix"),
   GUARD_SATISFIED("-guard-unsatisfied"),
   GUARD_UNSATISFIED("+guard-unsatisfied"),

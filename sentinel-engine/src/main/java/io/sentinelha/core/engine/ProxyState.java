@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param rule which replicas the proxies count; present only in such a group
  * @param target present while the proxies should subscribe on a replica ahead of a switchover
  * @param holdsOnlyPublishers whether the other clients may go to the announced master
+ * @param announced the proxy that applications get in place of the master; only in such a group
  */
 public record ProxyState(
     List<Registration> registered,
@@ -22,9 +23,18 @@ public record ProxyState(
     Optional<String> whyNotAllCountMembers,
     Optional<AliasedRule> rule,
     Optional<Target> target,
-    boolean holdsOnlyPublishers) {
+    boolean holdsOnlyPublishers,
+    Optional<Endpoint> announced) {
   public static final ProxyState NONE =
-      new ProxyState(List.of(), 0, 0, Optional.empty(), Optional.empty(), Optional.empty(), false);
+      new ProxyState(
+          List.of(),
+          0,
+          0,
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          false,
+          Optional.empty());
 
   /** How long a proxy obeys a hold that is not renewed, because the leader may have died. */
   public static final long LEASE_MILLIS = 2_000;
@@ -39,6 +49,13 @@ public record ProxyState(
    */
   public record Status(
       String id, String address, String zone, long clients, long holdId, long epoch) {}
+
+  /**
+   * A proxy that confirms writes offers to serve the applications that ask the supervisors.
+   *
+   * @param startedAt by the proxy's wall clock, so all supervisors have the same value
+   */
+  public record Offer(Endpoint address, long startedAt) {}
 
   /** The replica that the switchover of this epoch is expected to promote. */
   public record Target(long epoch, Endpoint address) {}

@@ -24,6 +24,7 @@ import java.util.stream.Stream;
  * forks=stock_fork_SEQUENCE_PARENT_CHILD:OFFSET,...
  * leader=EPOCH:ID
  * succession=EPOCH:ID:OFFSET:COMMITTED,CLOSED_ID,...
+ * proxy=ADDRESS
  * set=EPOCH;LEADER;K/CONFIRMING,...;K/DECIDING,...
  * </pre>
  *
@@ -33,6 +34,7 @@ public final class StockText {
 
   private static final String SUCCESSION = "succession=";
   private static final String LEADER = "leader=";
+  private static final String PROXY = "proxy=";
   private static final String SET = "set=";
   private static final String WITNESS = "witness=";
   private static final String SET_BACK = "set-back=";
@@ -64,6 +66,7 @@ public final class StockText {
     memory.leader().ifPresent(by -> fields.add(LEADER + by.epoch() + ":" + by.id()));
     memory.succession().ifPresent(last -> fields.add(SUCCESSION + format(last)));
     memory.replicaSet().ifPresent(saved -> fields.add(SET + format(saved)));
+    memory.proxy().ifPresent(address -> fields.add(PROXY + address));
     fields.addAll(memory.skips().fields());
     return fields;
   }
@@ -82,7 +85,8 @@ public final class StockText {
         NamedFields.values(fields, FORKS).findFirst().map(StockText::forks).orElse(ForkLog.NONE),
         NamedFields.values(fields, SUCCESSION).findFirst().flatMap(StockText::succession),
         NamedFields.values(fields, SET).findFirst().flatMap(StockText::replicaSet),
-        SkipMemory.parse(fields));
+        SkipMemory.parse(fields),
+        NamedFields.values(fields, PROXY).findFirst().flatMap(Endpoint::parse));
   }
 
   private static String format(ForkLog forks) {

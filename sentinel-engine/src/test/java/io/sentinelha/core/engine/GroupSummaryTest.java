@@ -36,7 +36,8 @@ final class GroupSummaryTest {
                     List.of(
                         new SkipMemory.Errors(new Endpoint("::1", 2), "r2", 3, 70, List.of()),
                         new SkipMemory.Errors(
-                            new Endpoint("db3", 3), "r3", 0, 0, List.of("skip", "bf.add@1f"))))),
+                            new Endpoint("db3", 3), "r3", 0, 0, List.of("skip", "bf.add@1f")))),
+                Optional.of(new Endpoint("db2", 7379))),
             Optional.of(new GroupSummary.Sender(4, 1, true, Optional.of(two))));
 
     assertThat(GroupSummary.parse(summary.toString())).contains(summary);

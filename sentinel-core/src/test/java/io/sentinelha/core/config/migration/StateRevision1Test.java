@@ -31,6 +31,7 @@ final class StateRevision1Test {
                 ForkLog.NONE.with(new Fork("a", "b", 60)).with(new Fork("b", "c", 70)),
                 Optional.of(new Succession(4, ReplicationPosition.at("b", 60), List.of("a"), true)),
                 Optional.empty(),
-                SkipMemory.NONE));
+                SkipMemory.NONE,
+                Optional.empty()));
   }
 }

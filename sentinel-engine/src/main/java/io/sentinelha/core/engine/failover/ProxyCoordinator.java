@@ -42,7 +42,7 @@ public record ProxyCoordinator(EngineContext ctx, MonitoredMaster master) {
   private static final long SILENCE_MILLIS = 1_000;
 
   /** Proxies report every second. */
-  private static final long EXPIRY_MILLIS = 3_000;
+  public static final long EXPIRY_MILLIS = 3_000;
 
   private static final int MAX_PROXIES = 4_096;
 
@@ -92,9 +92,9 @@ public record ProxyCoordinator(EngineContext ctx, MonitoredMaster master) {
                   && ctx.now - other.getValue().at() > EXPIRY_MILLIS);
     }
     if (last != null || counting.size() < MAX_PROXIES) {
-      counting.put(e.id(), new Counting(e.whyNot(), ctx.now));
+      counting.put(e.id(), new Counting(e.whyNot(), e.offer(), ctx.now));
     }
-    if (last != null && !last.whyNot().equals(e.whyNot())) {
+    if (last != null && !(last.whyNot().equals(e.whyNot()) && last.offer().equals(e.offer()))) {
       master.scheduleEvaluation();
     }
   }
@@ -265,7 +265,8 @@ public record ProxyCoordinator(EngineContext ctx, MonitoredMaster master) {
         new ProxyRule(ctx, master).answer(),
         master.proxies.target.map(
             to -> new ProxyState.Target(to.epoch(), ctx.announced(to.address()))),
-        hold != 0 && hold == master.proxies.resumedHold && epoch == master.configEpoch.value());
+        hold != 0 && hold == master.proxies.resumedHold && epoch == master.configEpoch.value(),
+        master.stock.memory().proxy());
   }
 
   private void announce(EventName event, Status proxy) {

@@ -33,11 +33,14 @@ public final class GroupProxies {
   /** The id of the hold once it applies only to publishers; otherwise 0. */
   public long resumedHold;
 
+  /** When this supervisor got its first offer. The other proxies may have yet to connect. */
+  public long firstOfferAt = EngineTime.NEVER;
+
   /** A proxy's latest progress, and when its steps last changed. */
   public record Advance(ProxyProgress progress, long at) {}
 
-  /** A proxy's latest word on whether it counts only members, and when it arrived. */
-  public record Counting(Optional<String> whyNot, long at) {}
+  /** A proxy's latest word on whether it counts only members, its offer, and when they arrived. */
+  public record Counting(Optional<String> whyNot, Optional<ProxyState.Offer> offer, long at) {}
 
   GroupProxies() {}
 

@@ -143,6 +143,7 @@ public record StockListener(EngineContext ctx, MonitoredMaster master) implement
   @Override
   public void afterRules() {
     new ReplicaSetSettling(ctx, master).run();
+    new AnnouncedProxy(ctx, master).run();
     new GroupSummaries(ctx, master).run();
   }
 }

@@ -13,7 +13,7 @@ final class ProxyCountingTest {
 
   @Test
   void aProxyThatSaysNothingMayCountAnyReplicaUntilItLeaves() {
-    engine.feed(new Event.ProxyCounts(NAME, "new", Optional.empty()));
+    engine.feed(new Event.ProxyCounts(NAME, "new", Optional.empty(), Optional.empty()));
     register("new");
     assertThat(obstacle()).isEmpty();
 
@@ -28,13 +28,14 @@ final class ProxyCountingTest {
 
   @Test
   void aRegisteredProxyThatFallsBackGivesItsReason() {
-    engine.feed(new Event.ProxyCounts(NAME, "new", Optional.of("NOPERM for INFO")));
+    engine.feed(
+        new Event.ProxyCounts(NAME, "new", Optional.of("NOPERM for INFO"), Optional.empty()));
     assertThat(obstacle()).isEmpty();
 
     register("new");
     assertThat(obstacle()).contains("the proxy new:6379 counts every replica: NOPERM for INFO");
 
-    engine.feed(new Event.ProxyCounts(NAME, "new", Optional.empty()));
+    engine.feed(new Event.ProxyCounts(NAME, "new", Optional.empty(), Optional.empty()));
     assertThat(obstacle()).isEmpty();
   }
 
