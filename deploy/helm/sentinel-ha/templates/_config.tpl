@@ -53,8 +53,6 @@ bind * -::*
 appendfsync always
 sync-replicas {{ $least }}
 sync-requires-term yes
-sync-replicas-timeout 2000
-sync-reads-timeout 10000
 sync-reads {{ ternary "yes" "no" (eq .Values.writeSafety "linearizable") }}
 {{- end }}
 {{ .Values.commonConfiguration }}

@@ -72,6 +72,7 @@ final class MasterService {
   volatile LongConsumer latencyNanos = nanos -> {};
   volatile CommandClassifier commands = CommandClassifier.DEFAULT;
   volatile boolean modulesMayPublish = true;
+  volatile long serverTimeoutMillis;
 
   private final ProxyResources resources;
   private final Map<Incident, Long> incidents = new ConcurrentHashMap<>();
@@ -118,6 +119,7 @@ final class MasterService {
                 section.supervisors().size()),
             resources.nowMillis());
     this.holdMillis = router.holdMillis();
+    this.serverTimeoutMillis = router.serverTimeoutMillis();
     this.link =
         section.source.isConfigured()
             ? Optional.of(
@@ -194,6 +196,7 @@ final class MasterService {
     router.setWrongSource(link.filter(StandbyLink::hasWrongSource).isPresent());
     refusesClients = router.refusesClients();
     link.ifPresent(open -> open.head = router.head());
+    serverTimeoutMillis = router.serverTimeoutMillis();
     if (holdMillis != router.holdMillis()) {
       holdMillis = router.holdMillis();
       log.info(

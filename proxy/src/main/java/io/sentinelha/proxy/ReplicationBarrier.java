@@ -44,6 +44,7 @@ final class ReplicationBarrier implements BarrierConnection.Owner {
   private static final List<String> PUBLISH = List.of("PUBLISH", ProxySession.BARRIER_CHANNEL, "");
   private static final int PUBLISH_BYTES = RequestEncoder.encode(PUBLISH).length;
 
+  private final MasterService service;
   private final MasterSection section;
   private final ServerProblems problems;
   private final BarrierRules rules;
@@ -87,6 +88,7 @@ final class ReplicationBarrier implements BarrierConnection.Owner {
       Backend backend,
       RepeatedWarning refused,
       Runnable changed) {
+    this.service = service;
     this.section = service.section;
     this.problems = service.problems;
     this.rules = service.rules;
@@ -137,7 +139,7 @@ final class ReplicationBarrier implements BarrierConnection.Owner {
    */
   void confirm(boolean isBlocking, Consumer<Boolean> then) {
     long millis =
-        Math.max(section.waitTimeout.value(), isBlocking ? section.serverTimeout.value() : 0);
+        Math.max(section.waitTimeout.value(), isBlocking ? service.serverTimeoutMillis : 0);
     rounds.add(resources.nowMillis() + millis, then);
     if (!rounds.isRunning()) {
       scheduleRound();
@@ -284,7 +286,7 @@ final class ReplicationBarrier implements BarrierConnection.Owner {
       wasSlow = true;
       connection.giveUp("no handshake within " + handshakeMillis + " ms");
     }
-    connection.checkTimeout(section.waitTimeout.value() + section.serverTimeout.value());
+    connection.checkTimeout(section.waitTimeout.value() + service.serverTimeoutMillis);
     if (!rounds.isRunning() && now >= keepaliveAt) {
       keepaliveAt = now + KEEPALIVE_MILLIS;
       connection.keepAlive();

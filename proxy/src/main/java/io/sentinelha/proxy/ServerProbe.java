@@ -107,7 +107,7 @@ final class ServerProbe implements AdminConnection.Listener {
     }
     scripts.tick();
     if (connection != null) {
-      connection.checkTimeout(service.section.serverTimeout.value());
+      connection.checkTimeout(service.serverTimeoutMillis);
     }
     if (now >= dueAt && connection == null) {
       connection = new AdminConnection(resources, resources.control, this, service.tls(isSource));

@@ -88,7 +88,7 @@ final class ServerScripts {
   }
 
   void tick() {
-    if (loader != null && loader.silentMillis() > service.section.serverTimeout.value()) {
+    if (loader != null && loader.silentMillis() > service.serverTimeoutMillis) {
       loader.close();
     } else if (loader != null && loader.silentMillis() > STALLED_MILLIS) {
       admitClients();

@@ -246,7 +246,7 @@ final class SupervisorWatcher implements AdminConnection.Listener {
       peersDueAt = now + REPORT_MILLIS;
       askForPeers();
       service.link.filter(any -> registers).ifPresent(this::reportLink);
-      if (service.section.holdTimeout.isDefault()) {
+      if (service.section.holdTimeout.isDefault() || service.section.serverTimeout.isDefault()) {
         call(List.of("SENTINEL", "MASTER", name), this::onMasterSettings);
       }
     }

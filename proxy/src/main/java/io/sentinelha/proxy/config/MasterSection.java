@@ -28,7 +28,9 @@ public final class MasterSection {
   /** 0 while it is unset: it then follows the master's down-after-milliseconds. */
   public final LongSetting holdTimeout = millis("hold-timeout", 0, 100);
 
-  public final LongSetting serverTimeout = millis("server-timeout", 10_000, 1_000);
+  /** 0 while it is unset, like {@link #holdTimeout}. */
+  public final LongSetting serverTimeout = millis("server-timeout", 0, 1_000);
+
   public final LongSetting waitTimeout = millis("wait-timeout", 2_000, 1);
 
   /** -1 while it is unset: the proxy then follows the group's write-safety. */

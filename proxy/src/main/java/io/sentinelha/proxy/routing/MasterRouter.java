@@ -33,7 +33,8 @@ public final class MasterRouter {
 
   /**
    * @param holdMillis the configured {@link MasterRouter#holdMillis}; 0 if it is unset
-   * @param serverTimeoutMillis the silence after which a server counts as gone
+   * @param serverTimeoutMillis the configured {@link MasterRouter#serverTimeoutMillis}; 0 if it is
+   *     unset
    * @param maxLagMillis how stale a replica may be; 0 if replicas are not used
    * @param zone the proxy's zone; may be empty
    * @param supervisors the number of configured supervisors
@@ -217,6 +218,13 @@ public final class MasterRouter {
     return policy.holdMillis > 0 ? policy.holdMillis : downAfterMillis + FAILOVER_MILLIS;
   }
 
+  /** The silence after which a server counts as gone. The supervisors must give it up first. */
+  public long serverTimeoutMillis() {
+    return policy.serverTimeoutMillis > 0
+        ? policy.serverTimeoutMillis
+        : Math.max(FAILOVER_MILLIS, downAfterMillis + FAILOVER_MILLIS / 2);
+  }
+
   /**
    * Epochs begin again when the master is removed and monitored anew. A lower epoch is believed
    * only from a unanimous majority, and only if it names the same master or the current one is
@@ -340,7 +348,7 @@ public final class MasterRouter {
   }
 
   private boolean isSilent(Server server) {
-    return now - server.heardAt > policy.serverTimeoutMillis;
+    return now - server.heardAt > serverTimeoutMillis();
   }
 
   private static boolean takesConnections(Server server) {

@@ -74,8 +74,6 @@ record MachineFiles(GroupPlan plan, GroupDirectory directory, Host host, Host ma
       lines.addAll(
           List.of("", "supervised auto", "appendonly yes", "appendfsync always", "save \"\""));
       lines.addAll(List.of("sync-replicas 1", "sync-requires-term yes"));
-      lines.add("# A write fails before common libraries give up and send it again.");
-      lines.addAll(List.of("sync-replicas-timeout 2000", "sync-reads-timeout 10000"));
     } else {
       lines.add("");
       lines.add("# The stop hook has waited for the replicas. A second wait would delay the save.");

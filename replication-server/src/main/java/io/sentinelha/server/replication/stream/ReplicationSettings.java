@@ -48,12 +48,16 @@ public final class ReplicationSettings {
   /** How many replicas must acknowledge a write before the client gets the reply; 0 = none. */
   public final LongSetting syncReplicas = add(LongSetting.of("sync-replicas", 0, 0, MAX));
 
-  /** Milliseconds after which a held reply becomes an UNCONFIRMED error. */
+  /**
+   * Milliseconds after which a held reply becomes an UNCONFIRMED error. Common libraries give up
+   * after 3 s, and send the write again.
+   */
   public final LongSetting syncTimeout =
-      add(LongSetting.of("sync-replicas-timeout", 10_000, 1, MAX));
+      add(LongSetting.of("sync-replicas-timeout", 2_000, 1, MAX));
 
   /** A longer wait for the replies to reads and blocking commands, in milliseconds; 0 = none. */
-  public final LongSetting syncReadsTimeout = add(LongSetting.of("sync-reads-timeout", 0, 0, MAX));
+  public final LongSetting syncReadsTimeout =
+      add(LongSetting.of("sync-reads-timeout", 10_000, 0, MAX));
 
   /** With sync-replicas, what a client gets for an EXEC that is unconfirmed or refused. */
   public final TextSetting onExecFailure =
