@@ -1,5 +1,6 @@
 package io.sentinelha.core.command;
 
+import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.resp.Args;

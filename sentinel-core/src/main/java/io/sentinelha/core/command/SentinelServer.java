@@ -54,6 +54,7 @@ public final class SentinelServer extends CommandServer {
           if (isStuckAt(call.command())) {
             throw STUCK;
           }
+          outsiders.ifPresent(guard -> guard.check(call.client(), call.command()));
           super.handle(call);
         }
 
@@ -72,6 +73,7 @@ public final class SentinelServer extends CommandServer {
   private final Consumer<String> onRejected;
   private final Supplier<SupervisorView> view;
   private final Acl acl;
+  private Optional<OutsiderGuard> outsiders = Optional.empty();
   private long failedChecks;
 
   /**
@@ -126,6 +128,11 @@ public final class SentinelServer extends CommandServer {
 
   private boolean isStuckAt(@Nullable Command command) {
     return failedChecks >= MAX_FAILED_CHECKS && command != null && command.name().equals("ping");
+  }
+
+  /** Turns the {@link OutsiderGuard} on. */
+  public void distrustNetwork() {
+    outsiders = Optional.of(new OutsiderGuard(view, acl));
   }
 
   public Acl acl() {

@@ -53,6 +53,7 @@ final class ServerDraft extends ConfigDraft {
   String unixSocketGroup = "";
 
   boolean protectedMode;
+  boolean trustsNetwork;
   long maxClients = 10_000;
   Duration idleTimeout = Duration.ZERO;
   Duration keepalive = Duration.ofMinutes(5);
@@ -136,7 +137,10 @@ final class ServerDraft extends ConfigDraft {
       case "unixsocket" -> unixSocket = nonEmpty(args.text(0));
       case "unixsocketperm" -> unixSocketMode = octal(args.text(0));
       case "unixsocketgroup" -> unixSocketGroup = args.line(0, "");
-      case "protected-mode" -> protectedMode = args.yesNo(0);
+      case "protected-mode" -> {
+        protectedMode = args.yesNo(0);
+        trustsNetwork = !protectedMode;
+      }
       case "requirepass" -> requirePass = nonEmpty(args.value(0));
       case Directive.USER -> addUser(args.text(0), args.from(1).values());
       case "aclfile" -> aclFile = args.readableFile(0, directory);
@@ -321,6 +325,7 @@ final class ServerDraft extends ConfigDraft {
             port, bind, sourceAddress, backlog, unixSocket, unixSocketMode, unixSocketGroup),
         new ServerSettings.Clients(
             protectedMode,
+            trustsNetwork,
             maxClients,
             idleTimeout,
             keepalive,

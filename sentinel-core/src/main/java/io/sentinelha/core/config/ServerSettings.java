@@ -147,6 +147,7 @@ public record ServerSettings(
    * Limits and options for client connections.
    *
    * @param protectedMode whether only local clients are served while no password is set
+   * @param trustsNetwork whether the file says {@code protected-mode no}, which is not the default
    * @param most {@code maxclients}
    * @param idleTimeout zero to never disconnect idle clients
    * @param keepalive the TCP keepalive interval; zero to disable
@@ -156,6 +157,7 @@ public record ServerSettings(
    */
   public record Clients(
       boolean protectedMode,
+      boolean trustsNetwork,
       long most,
       Duration idleTimeout,
       Duration keepalive,

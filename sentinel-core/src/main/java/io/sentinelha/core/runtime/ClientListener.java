@@ -109,6 +109,9 @@ final class ClientListener implements AutoCloseable {
     set("timeout", Long.toString(clients.idleTimeout().toSeconds()));
     set("tcp-keepalive", Long.toString(clients.keepalive().toSeconds()));
     set("protected-mode", clients.protectedMode() ? "yes" : "no");
+    if (!clients.trustsNetwork()) {
+      server.distrustNetwork();
+    }
     set("acllog-max-len", Long.toString(clients.aclLogLength()));
     List<String> limits = new ArrayList<>();
     clients

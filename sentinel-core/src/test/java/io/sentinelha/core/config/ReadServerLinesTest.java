@@ -120,6 +120,7 @@ class ReadServerLinesTest {
         .isEqualTo(
             new ServerSettings.Clients(
                 true,
+                false,
                 4_294_967_295L,
                 Duration.ofSeconds(6),
                 Duration.ZERO,

@@ -24,6 +24,7 @@ import java.util.stream.Stream;
  *     promotion
  * @param primaries by name, in the order in which they were added
  * @param electorate empty without a cluster, where all supervisors of a master vote
+ * @param addressesOfNames the IP addresses to which each host name has last resolved
  */
 public record SupervisorView(
     String myId,
@@ -35,7 +36,8 @@ public record SupervisorView(
     Map<String, Long> periods,
     int simulatedFailures,
     Map<String, PrimaryView> primaries,
-    Optional<Electorate> electorate) {
+    Optional<Electorate> electorate,
+    Map<String, List<String>> addressesOfNames) {
 
   public SupervisorView {
     primaries = Collections.unmodifiableMap(new LinkedHashMap<>(primaries));
@@ -62,7 +64,8 @@ public record SupervisorView(
         periods,
         simulatedFailures,
         primaries,
-        Optional.empty());
+        Optional.empty(),
+        Map.of());
   }
 
   /**
@@ -210,7 +213,8 @@ public record SupervisorView(
         periods,
         simulatedFailures,
         masters,
-        electorate);
+        electorate,
+        addressesOfNames);
   }
 
   /** The number of voters from which a majority is computed. */

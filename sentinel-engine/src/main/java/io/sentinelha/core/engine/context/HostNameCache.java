@@ -6,6 +6,7 @@ import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.HostName;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -89,6 +90,13 @@ public final class HostNameCache {
   private void indexMachines() {
     machines.clear();
     dualStack.values().forEach(all -> all.forEach(address -> machines.put(address, all.get(0))));
+  }
+
+  /** All addresses of each name, by its {@link HostName#comparable} form. */
+  public Map<String, List<String>> snapshot() {
+    Map<String, List<String>> all = new HashMap<>(dualStack);
+    addresses.forEach((name, address) -> all.putIfAbsent(name, List.of(address)));
+    return Collections.unmodifiableMap(all);
   }
 
   /** Whether the host is an address or a resolved name. */

@@ -60,7 +60,8 @@ record SupervisorViewBuilder(EngineContext ctx, MasterRegistry registry) {
         ctx.tuning.snapshot(),
         failures,
         masters,
-        ctx.electorate);
+        ctx.electorate,
+        ctx.names.snapshot());
   }
 
   private PrimaryView of(MonitoredMaster master) {
