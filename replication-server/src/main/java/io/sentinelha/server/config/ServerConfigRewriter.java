@@ -5,6 +5,7 @@ import io.sentinelha.resp.config.Setting;
 import io.sentinelha.resp.config.Settings;
 import io.sentinelha.resp.file.AtomicFile;
 import io.sentinelha.resp.lines.ConfigLines;
+import io.sentinelha.resp.lines.ConfigLint;
 import io.sentinelha.resp.lines.ConfigTokens;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -49,7 +50,8 @@ record ServerConfigRewriter(Path file, boolean includesRole) implements ConfigSt
       after.removeIf(line -> role.equals(settingOf(line, settings)));
       after.addAll(bytes(role.isDefault() ? List.of("replicaof no one") : role.lines()));
     }
-    AtomicFile.save(file, ConfigLines.toBytes(after));
+    byte[] content = ConfigLines.toBytes(after);
+    AtomicFile.save(file, content, ConfigLint.hasSecrets(content));
   }
 
   static List<String> rewritten(List<String> before, Settings settings) {

@@ -199,6 +199,7 @@ public final class DataReplacer {
 
   private void keepNow(FullSyncLoad load, Path file, long changes) {
     try {
+      settings.claims.claimSnapshot();
       Files.move(file, settings.rdbFile(), StandardCopyOption.ATOMIC_MOVE);
       saves.received(changes);
     } catch (IOException e) {

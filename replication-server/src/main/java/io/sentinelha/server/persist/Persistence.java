@@ -114,6 +114,12 @@ public final class Persistence implements CommandFamily {
    * @return whether {@link #load} must follow; clients get LOADING until it completes
    */
   public boolean open() throws IOException {
+    if (!settings.save.points().isEmpty()) {
+      settings.claims.claimSnapshot();
+    }
+    if (settings.appendOnly.value()) {
+      settings.claims.claimAppendOnlyFile();
+    }
     return loader.open();
   }
 
@@ -137,6 +143,7 @@ public final class Persistence implements CommandFamily {
     loader.cancelStartup();
     replacer.cancel();
     replacer.stopWriting();
+    settings.claims.release();
   }
 
   // --- For replication ---
@@ -186,6 +193,7 @@ public final class Persistence implements CommandFamily {
       return;
     }
     try {
+      settings.claims.claimAppendOnlyFile();
       rewrites.enable();
     } catch (IOException e) {
       log.error("appendonly cannot be turned on: {}", e.toString());

@@ -39,6 +39,8 @@ final class PersistenceSettings {
   final BoolSetting noSyncOnRewrite = new BoolSetting("no-appendfsync-on-rewrite", false);
   final BoolSetting aofIncrementalFsync = new BoolSetting("aof-rewrite-incremental-fsync", true);
 
+  final DataFileClaims claims = new DataFileClaims(this);
+
   private FileSystem fileSystem = FileSystems.getDefault();
 
   void fileSystem(FileSystem other) {

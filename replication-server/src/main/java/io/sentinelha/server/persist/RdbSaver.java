@@ -110,6 +110,7 @@ final class RdbSaver {
   }
 
   private AtomicFileOutput open() throws IOException {
+    settings.claims.claimSnapshot();
     Path temporary = settings.directory().resolve(StaleTempFiles.newName("temp-", ".rdb"));
     return new AtomicFileOutput(
         temporary, settings.rdbFile(), settings.rdbIncrementalFsync.value());

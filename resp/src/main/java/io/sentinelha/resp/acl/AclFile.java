@@ -36,6 +36,6 @@ final class AclFile {
   }
 
   static void write(Path file, List<String> lines) throws IOException {
-    AtomicFile.save(file, (String.join("\n", lines) + "\n").getBytes(ISO_8859_1));
+    AtomicFile.save(file, (String.join("\n", lines) + "\n").getBytes(ISO_8859_1), true);
   }
 }

@@ -17,8 +17,14 @@ import java.util.stream.Stream;
  * mode 0600, because it may contain passwords.
  *
  * @param file must not be a symbolic link, or the link itself is replaced
+ * @param isPrivate whether the content has data or a secret, so that only the owner and the group
+ *     keep their permissions
  */
-public record AtomicFile(FileOps files, Path file) {
+public record AtomicFile(FileOps files, Path file, boolean isPrivate) {
+
+  public AtomicFile(FileOps files, Path file) {
+    this(files, file, false);
+  }
 
   static final String TEMPORARY = ".tmp-";
 
@@ -63,8 +69,13 @@ public record AtomicFile(FileOps files, Path file) {
 
   /** Replaces a file on the real disk. A symbolic link is kept and its target is replaced. */
   public static void save(Path file, byte[] content) throws IOException {
+    save(file, content, false);
+  }
+
+  /** The same; see {@link #isPrivate}. */
+  public static void save(Path file, byte[] content, boolean isPrivate) throws IOException {
     Path target = Files.exists(file) ? file.toRealPath() : file.toAbsolutePath();
-    AtomicFile atomic = new AtomicFile(FileOps.DISK, target);
+    AtomicFile atomic = new AtomicFile(FileOps.DISK, target, isPrivate);
     atomic.deleteLeftovers();
     try {
       atomic.replace(content);
@@ -102,6 +113,9 @@ public record AtomicFile(FileOps files, Path file) {
   public void replaceWith(Path temporary) throws StepFailed {
     try {
       run(Step.MODE, () -> files.copyAttributes(temporary, file));
+      if (isPrivate) {
+        run(Step.MODE, () -> files.hideFromOthers(temporary));
+      }
       run(Step.SYNC, () -> files.sync(temporary));
       rename(temporary);
     } catch (StepFailed e) {

@@ -6,14 +6,17 @@ import io.sentinelha.resp.lines.ConfigLines;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.FileSystemLoopException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
@@ -28,6 +31,9 @@ public class FileOps {
   private static final int MOUNT_POINT_FIELD = 4;
   private static final Set<PosixFilePermission> OWNER_ONLY =
       PosixFilePermissions.fromString("rw-------");
+
+  private static final Set<PosixFilePermission> OWNER_AND_GROUP =
+      PosixFilePermissions.fromString("rw-r-----");
 
   /** Parsed JSON takes several times the size of its text. */
   private static final int STATE_HEAP_DIVISOR = 16;
@@ -88,6 +94,32 @@ public class FileOps {
     return isPosix(file)
         ? Files.createFile(temporary, PosixFilePermissions.asFileAttribute(OWNER_ONLY))
         : Files.createFile(temporary);
+  }
+
+  /** Opens a file. If that creates it, only its owner and its group may read it. */
+  public static FileChannel openUnshared(Path file, OpenOption... options) throws IOException {
+    return isPosix(file)
+        ? FileChannel.open(
+            file, Set.of(options), PosixFilePermissions.asFileAttribute(OWNER_AND_GROUP))
+        : FileChannel.open(file, options);
+  }
+
+  /** Whether the lock on the whole file was free. It lasts until the channel is closed. */
+  public static boolean tryLock(FileChannel channel) throws IOException {
+    try {
+      return channel.tryLock() != null;
+    } catch (OverlappingFileLockException _) {
+      return false;
+    }
+  }
+
+  /** Takes away the permissions of everyone but the owner and the group. */
+  public void hideFromOthers(Path file) throws IOException {
+    if (isReadableByAll(file)) {
+      Set<PosixFilePermission> mode = new HashSet<>(Files.getPosixFilePermissions(file));
+      mode.removeAll(PosixFilePermissions.fromString("------rwx"));
+      Files.setPosixFilePermissions(file, mode);
+    }
   }
 
   public void write(Path file, byte[] content) throws IOException {

@@ -1,5 +1,6 @@
 package io.sentinelha.resp.lines;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -25,7 +26,16 @@ public final class ConfigLint {
 
   private static final Pattern UNFILLED = Pattern.compile("\\$\\{[^}]*}|\\{\\{.*}}");
 
+  private static final Pattern SECRET =
+      Pattern.compile(
+          "(?im)^\\h*(?:(?:sentinel\\h+)?(?:[\\w.-]*(?:pass|secret)|masterauth|primaryauth)\\h+(?!\"\")|user\\h.*\\h\"?[>#])");
+
   private ConfigLint() {}
+
+  /** Whether a configuration file has a password, a hash of one, or another secret. */
+  public static boolean hasSecrets(byte[] content) {
+    return SECRET.matcher(new String(content, StandardCharsets.ISO_8859_1)).find();
+  }
 
   /** Returns a warning for a suspicious value, worded to follow the directive's name. */
   public static Optional<String> inValue(String value) {

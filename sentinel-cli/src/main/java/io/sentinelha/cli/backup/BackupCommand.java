@@ -272,7 +272,7 @@ public final class BackupCommand extends ClientCommand {
                     "warning: kept the former file as %s, because %s"
                         .formatted(aside, reason.get())));
       }
-      new AtomicFile(FileOps.DISK, path).replaceWith(partial.path());
+      new AtomicFile(FileOps.DISK, path, true).replaceWith(partial.path());
       return result;
     } catch (AtomicFile.StepFailed e) {
       throw e.error;

@@ -44,7 +44,7 @@ public record ProfileUpdate(ConnectionOptions options) {
     if (profile.login().password().isEmpty() && profile.serverLogin().password().isEmpty()) {
       makePrivate(profile.file());
     }
-    AtomicFile.save(profile.file(), ConfigLines.toBytes(lines));
+    AtomicFile.save(profile.file(), ConfigLines.toBytes(lines), true);
     return Optional.of(profile.file());
   }
 

@@ -4,6 +4,7 @@ import io.sentinelha.resp.file.AtomicFile;
 import io.sentinelha.resp.file.AtomicFile.Step;
 import io.sentinelha.resp.file.AtomicFile.StepFailed;
 import io.sentinelha.resp.file.FileOps;
+import io.sentinelha.resp.lines.ConfigLint;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.Set;
@@ -33,7 +34,7 @@ final class StateWriter {
   }
 
   void replace(Path file, byte[] content) throws StepFailed {
-    AtomicFile target = new AtomicFile(files, file);
+    AtomicFile target = new AtomicFile(files, file, ConfigLint.hasSecrets(content));
     DiskSpaceReserve space = reserve != null && reserve.isFor(file) ? reserve : null;
     try {
       target.replace(content);

@@ -3,7 +3,6 @@ package io.sentinelha.core.recorder;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -83,20 +82,12 @@ final class SegmentDirectory implements AutoCloseable {
             file,
             Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE),
             mode(file, "rw-------"));
-    if (!tryLock(channel)) {
+    if (!FileOps.tryLock(channel)) {
       channel.close();
       throw new IOException(
           file.getParent() + ": another supervisor records into it; give each its own directory");
     }
     return channel;
-  }
-
-  private static boolean tryLock(FileChannel channel) throws IOException {
-    try {
-      return channel.tryLock() != null;
-    } catch (OverlappingFileLockException e) {
-      return false; // Locked by another recorder in this JVM.
-    }
   }
 
   private static FileAttribute<?>[] mode(Path near, String permissions) {

@@ -1,6 +1,7 @@
 package io.sentinelha.server.persist.file;
 
 import io.sentinelha.resp.file.AtomicFile;
+import io.sentinelha.resp.file.FileOps;
 import io.sentinelha.server.persist.snapshot.SnapshotOutput;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -35,7 +36,7 @@ public final class AtomicFileOutput implements SnapshotOutput {
     this.target = target;
     this.incrementalSync = incrementalSync;
     this.channel =
-        FileChannel.open(
+        FileOps.openUnshared(
             temporary,
             StandardOpenOption.CREATE,
             StandardOpenOption.WRITE,

@@ -1,5 +1,6 @@
 package io.sentinelha.server.persist.file;
 
+import io.sentinelha.resp.file.FileOps;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -32,7 +33,7 @@ public final class IncrementalAofFile implements Closeable {
   /** Opens a file for appending, and creates it if necessary. */
   public IncrementalAofFile(Path path) throws IOException {
     this.path = path;
-    channel = FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+    channel = FileOps.openUnshared(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     size = channel.size();
     synced = size;
     channel.position(size);
