@@ -1,4 +1,4 @@
-# Makes the group of compose.yaml lossless, with bundled servers in place of Redis:
+# Runs the group of compose.yaml with bundled servers in place of Redis:
 #
 #   docker compose -f deploy/compose.yaml -f deploy/compose.lossless.yaml up -d
 #
@@ -9,10 +9,6 @@ x-server: &server
   pull_policy: never
   environment: { SENTINEL_PORT: "6379" } # For the image's health check.
   stop_grace_period: 30s # More than shutdown-timeout.
-
-x-sentinel: &sentinel
-  command: [run, /etc/lossless.conf, --state-dir, /data]
-  volumes: [./compose/lossless.conf:/etc/lossless.conf:ro]
 
 services:
   redis-1:
@@ -27,12 +23,3 @@ services:
     <<: *server
     command: [server, /etc/server.conf, --replica-announce-ip, redis-3, --replicaof, redis-1, "6379"]
     volumes: [./compose/server.conf:/etc/server.conf:ro, data-3:/data]
-
-  sentinel-1: *sentinel
-  sentinel-2: *sentinel
-  sentinel-3: *sentinel
-
-volumes:
-  data-1:
-  data-2:
-  data-3:

@@ -1,4 +1,4 @@
-# One master, two replicas, three supervisors and a proxy, to try a failover on one machine:
+# A lossless group of three Redis servers, three supervisors and a proxy, to try a failover on one machine:
 #
 #   mvn -B package -DskipTests
 #   docker compose -f deploy/compose.yaml up -d
@@ -8,6 +8,9 @@
 # Use "cluster status" instead of "masters" to list the supervisors. The status page is at
 # http://127.0.0.1:9121/, or on the port in STATUS_PORT. Clients reach the master through the proxy
 # at 127.0.0.1:7379, or on the port in PROXY_PORT; other containers use proxy:6379.
+#
+# With "--replicaof 127.0.0.1 0", a server takes no write and feeds no replica until the supervisors
+# give it a role. So one that has lost its data cannot erase the others.
 #
 # Nodes are addressed by name, because a container may come back with a new address or without its
 # volume. A supervisor's name must contain a dot, hence the aliases. Variables: SENTINEL_IMAGE and
@@ -36,13 +39,22 @@ x-secret: &secret
 services:
   redis-1:
     <<: *redis
-    command: [redis-server, --protected-mode, "no", --replica-announce-ip, redis-1]
+    command: >-
+      redis-server --protected-mode no --replica-announce-ip redis-1
+      --replicaof 127.0.0.1 0 --appendonly yes --appendfsync always
+    volumes: [data-1:/data]
   redis-2:
     <<: *redis
-    command: [redis-server, --protected-mode, "no", --replica-announce-ip, redis-2, --replicaof, redis-1, "6379"]
+    command: >-
+      redis-server --protected-mode no --replica-announce-ip redis-2
+      --replicaof 127.0.0.1 0 --appendonly yes --appendfsync always
+    volumes: [data-2:/data]
   redis-3:
     <<: *redis
-    command: [redis-server, --protected-mode, "no", --replica-announce-ip, redis-3, --replicaof, redis-1, "6379"]
+    command: >-
+      redis-server --protected-mode no --replica-announce-ip redis-3
+      --replicaof 127.0.0.1 0 --appendonly yes --appendfsync always
+    volumes: [data-3:/data]
 
   sentinel-1:
     <<: *sentinel
@@ -66,3 +78,8 @@ services:
     environment: { SENTINEL_PORT: "6379" } # For the image's health check.
     stop_grace_period: 15s # More than shutdown-timeout.
     depends_on: [sentinel-1, sentinel-2, sentinel-3]
+
+volumes:
+  data-1:
+  data-2:
+  data-3:

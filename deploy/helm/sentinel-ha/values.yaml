@@ -9,8 +9,8 @@ serviceAccount: {} # For example: { create: true, annotations: {} }
 rbac: { create: true } # With only the "edit" role, set false. There is then no master Service.
 extraDeploy: []
 
-writeSafety: guarded
-server: "" # stock or bundled. For lossless Redis or Valkey, set stock.
+writeSafety: "" # lossless for a new release. An upgrade keeps the level.
+server: "" # stock, but bundled if writeSafety is set to lossless or linearizable.
 
 image:
   repository: redis

@@ -43,7 +43,7 @@ maxmemory {{ . }}
 {{- end }}
 {{- if include "ha.isLossless" . }}
 {{- if not (and (gt $least 0) (include "ha.isPersistent" .Values.replica)) -}}
-{{- fail (printf "writeSafety %s needs replica.persistence.enabled, and a replica.minReplicasToWrite of at least 1" .Values.writeSafety) -}}
+{{- fail (printf "writeSafety %s needs replica.persistence.enabled, and a replica.minReplicasToWrite of at least 1" (include "ha.level" .)) -}}
 {{- end }}
 {{- end }}
 {{- if include "ha.proxiesWait" . }}
@@ -53,7 +53,7 @@ bind * -::*
 appendfsync always
 sync-replicas {{ $least }}
 sync-requires-term yes
-sync-reads {{ ternary "yes" "no" (eq .Values.writeSafety "linearizable") }}
+sync-reads {{ ternary "yes" "no" (eq (include "ha.level" .) "linearizable") }}
 {{- end }}
 {{ .Values.commonConfiguration }}
 {{- end }}
@@ -87,7 +87,7 @@ standby-link ""
 {{- /* The supervisors would overwrite a guard of the user's own. */}}
 {{- $isGuarded := and (gt (include "ha.minReplicas" . | int) 0) (not (regexMatch "(?im)^ *min-(replicas|slaves)-" (default "" .Values.commonConfiguration))) }}
 {{- if or $isGuarded (include "ha.isLossless" .) }}
-write-safety {{ .Values.writeSafety | default "guarded" }}
+write-safety {{ include "ha.level" . }}
 min-replicas-to-write {{ include "ha.minReplicas" . }}
 min-replicas-max-lag 3
 {{- else if include "ha.isShared" . }}
@@ -142,9 +142,7 @@ master {{ include "ha.master" . }}
 {{ include "ha.listen" (list . 6379) }}
 {{ if include "ha.tlsSecret" . }}tls-{{ end }}replica-port 6380
 hold-timeout {{ include "ha.duration" .Values.sentinel.downAfterMilliseconds | add 10000 | min 86400000 }}
-{{- if include "ha.proxiesWait" . }}
-wait-replicas {{ include "ha.minReplicas" . }}
-{{- end }}
+announce-ip {{ include "ha.name" . }}-proxy.{{ include "ha.domain" . }}
 {{ .Values.proxy.configuration }}
 {{- end }}
 

@@ -5,7 +5,7 @@
 {{- $source := .Values.standby.source | default dict -}}
 {{- if eq (empty $source.sentinels) (empty $source.server) }}{{ fail "standby.source needs either sentinels or server: set exactly one" }}{{ end -}}
 {{- if not (include "ha.hasProxy" .) }}{{ fail "standby.enabled needs data pods and proxies: set replica.enabled and proxy.enabled" }}{{ end -}}
-{{- if include "ha.isLossless" . }}{{ fail (printf "a standby cannot have writeSafety %s: turn standby.enabled off, and restore a backup instead" .Values.writeSafety) }}{{ end -}}
+{{- if include "ha.isLossless" . }}{{ fail (printf "a standby cannot have writeSafety %s: set writeSafety=guarded, or turn standby.enabled off and restore a backup instead" (include "ha.level" .)) }}{{ end -}}
 true
 {{- end -}}
 {{- end }}

@@ -33,6 +33,18 @@ it only for a new release, and only if it sees the cluster, where it will find t
 {{ if regexMatch "(?im)^ *(aclfile|masteruser|user +(replication|supervisor|peer|proxy)|(sentinel +)?(sentinel|auth)-user) " $lines }}true{{ end }}
 {{- end }}
 
+{{/*
+Takes a list: the root, and "app" or "monitor". Whether the chart creates that user. It does so only
+in the Secret that it generates, and only if the values define no user of that name.
+*/}}
+{{- define "ha.hasOwnUser" -}}
+{{- $root := first . -}}
+{{- $lines := print $root.Values.commonConfiguration "\n" $root.Values.sentinel.configuration -}}
+{{- $isTaken := regexMatch (printf "(?im)^ *user +%s " (last .)) $lines -}}
+{{- range $root.Values.auth.users }}{{ if eq .name (last $) }}{{ $isTaken = true }}{{ end }}{{ end -}}
+{{ if and (include "ha.usersSecret" $root) (not $root.Values.auth.existingUsersSecret) (not $isTaken) }}true{{ end }}
+{{- end }}
+
 {{/* Takes a user's name. An index would give a running pod's password to another user. */}}
 {{- define "ha.userVariable" -}}
 PASSWORD_{{ regexReplaceAll "\\W" . "_" | upper }}_{{ sha256sum . | trunc 4 | upper }}
@@ -59,6 +71,11 @@ PASSWORD_{{ regexReplaceAll "\\W" . "_" | upper }}_{{ sha256sum . | trunc 4 | up
 {{- end }}
 {{- range ternary (get $needed (last .) | default list) list (not (empty $secret)) }}
 - { name: {{ upper . }}_PASSWORD, valueFrom: { secretKeyRef: { name: {{ quote $secret }}, key: {{ . }} } } }
+{{- end }}
+{{- range get (dict "redis" (list "app" "monitor") "sentinel" (list "app")) (last .) | default list }}
+{{- if include "ha.hasOwnUser" (list $root .) }}
+- { name: {{ upper . }}_PASSWORD, valueFrom: { secretKeyRef: { name: {{ quote $secret }}, key: {{ . }} } } }
+{{- end }}
 {{- end }}
 {{- if and (eq (last .) "proxy") (include "ha.hasLink" $root) }}
 {{ include "ha.linkVariables" $root }}
@@ -91,6 +108,12 @@ user proxy on ">${PROXY_PASSWORD}" &__sentinel__:barrier +ping +info +command +s
 {{- else }}
 masterauth "${REDISCLI_AUTH}"
 {{- end }}
+{{- if include "ha.hasOwnUser" (list . "app") }}
+user app on ">${APP_PASSWORD}" ~* &* +@all -@admin +role
+{{- end }}
+{{- if include "ha.hasOwnUser" (list . "monitor") }}
+user monitor on ">${MONITOR_PASSWORD}" +ping +info +select +client|setname +client|list +slowlog|len +latency
+{{- end }}
 {{- $names := list "default" "replication" "supervisor" "peer" "proxy" }}
 {{- range .Values.auth.users }}
 {{- if has .name $names }}{{ fail (printf "auth.users: the name %s is reserved, or listed twice: choose another" .name) }}{{ end }}
@@ -118,8 +141,12 @@ user proxy on ">${PROXY_PASSWORD}" &* +hello +subscribe +sentinel|proxy +sentine
 {{- else if $master }}
 sentinel auth-pass {{ $master }} "${REDISCLI_AUTH}"
 {{- end }}
+{{- $lookups := "&* +ping +hello +client|setname +subscribe +psubscribe +sentinel|get-master-addr-by-name +sentinel|master +sentinel|masters +sentinel|sentinels +sentinel|replicas +sentinel|slaves" }}
+{{- if include "ha.hasOwnUser" (list . "app") }}
+user app on ">${APP_PASSWORD}" {{ $lookups }}
+{{- end }}
 {{- range .Values.auth.users }}
-user {{ .name }} on ">{{ printf "${%s}" (include "ha.userVariable" .name) }}" &* +ping +hello +client|setname +subscribe +psubscribe +sentinel|get-master-addr-by-name +sentinel|master +sentinel|masters +sentinel|sentinels +sentinel|replicas +sentinel|slaves
+user {{ .name }} on ">{{ printf "${%s}" (include "ha.userVariable" .name) }}" {{ $lookups }}
 {{- end }}
 {{- end }}
 

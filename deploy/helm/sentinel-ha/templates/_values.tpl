@@ -144,13 +144,40 @@ place serves the supervisors' password for each other, with which a client could
 {{- end }}
 {{- end }}
 
-{{- define "ha.isLossless" -}}
-{{ if has .Values.writeSafety (list "lossless" "linearizable") }}true{{ end }}
+{{/* The value that keeps a new release from being lossless; empty if there is none. */}}
+{{- define "ha.whyGuarded" -}}
+{{- if not (include "ha.hasData" .) }}replica.enabled
+{{- else if (.Values.standby).enabled }}standby.enabled
+{{- else if not (or (include "ha.hasProxy" .) (eq (toString .Values.server) "bundled")) }}proxy.enabled
+{{- else if not (include "ha.isPersistent" .Values.replica) }}replica.persistence.enabled
+{{- else if eq (toString .Values.replica.minReplicasToWrite) "0" }}replica.minReplicasToWrite
+{{- else if regexMatch "(?im)^ *min-(replicas|slaves)-" (default "" .Values.commonConfiguration) }}commonConfiguration
+{{- end }}
 {{- end }}
 
-{{/* Whether the data pods run the bundled server, as a lossless release does by default. */}}
+{{/* The level. Without the value, a release keeps the one that its ConfigMap records, and a new one gets the safest that fits. */}}
+{{- define "ha.level" -}}
+{{- if not (hasKey .Values "level") -}}
+{{- $level := .Values.writeSafety | default "" -}}
+{{- if not $level -}}
+{{- with lookup "v1" "ConfigMap" .Release.Namespace (include "ha.configMap" .) -}}
+{{- $level = dig "metadata" "annotations" "sentinelha.io/write-safety" "guarded" . -}}
+{{- else -}}
+{{- $level = ternary "lossless" "guarded" (empty (include "ha.whyGuarded" .)) -}}
+{{- end -}}
+{{- end -}}
+{{- $_ := set .Values "level" $level -}}
+{{- end -}}
+{{ .Values.level }}
+{{- end }}
+
+{{- define "ha.isLossless" -}}
+{{ if has (include "ha.level" .) (list "lossless" "linearizable") }}true{{ end }}
+{{- end }}
+
+{{/* Whether the data pods run the bundled server, as they do by default if the values ask for lossless. */}}
 {{- define "ha.isBundled" -}}
-{{- $server := .Values.server | default (ternary "stock" "bundled" (empty (include "ha.isLossless" .))) -}}
+{{- $server := .Values.server | default (ternary "bundled" "stock" (has .Values.writeSafety (list "lossless" "linearizable"))) -}}
 {{- if and (eq $server "bundled") (not (include "ha.isLossless" .)) -}}
 {{- fail "server=bundled needs writeSafety lossless or linearizable" -}}
 {{- end -}}
@@ -160,8 +187,8 @@ place serves the supervisors' password for each other, with which a client could
 {{/* Whether the proxies hold each reply until replicas have the write, which stock servers cannot. */}}
 {{- define "ha.proxiesWait" -}}
 {{- if and (include "ha.isLossless" .) (not (include "ha.isBundled" .)) -}}
-{{- if eq .Values.writeSafety "linearizable" }}{{ fail "writeSafety linearizable needs the bundled server: remove server=stock, or choose lossless" }}{{ end -}}
-{{- if not (include "ha.hasProxy" .) }}{{ fail "writeSafety lossless with server=stock needs proxy.enabled, because the proxies confirm the writes" }}{{ end -}}
+{{- if eq (include "ha.level" .) "linearizable" }}{{ fail "writeSafety linearizable needs the bundled server: remove server=stock, or choose lossless" }}{{ end -}}
+{{- if not (include "ha.hasProxy" .) }}{{ fail "writeSafety lossless with server=stock needs proxy.enabled, because the proxies confirm the writes. Otherwise set writeSafety=guarded" }}{{ end -}}
 true
 {{- end -}}
 {{- end }}

@@ -20,7 +20,7 @@
 # For jobs, which have no ConfigMap of their revision.
 apiVersion: v1
 kind: ConfigMap
-{{ include "ha.metadata" (dict "root" . "name" (include "ha.configMap" .) "annotations" (dict "sentinelha.io/maxmemory-percent" (include "ha.maxmemoryPercent" .) "sentinelha.io/min-replicas" (include "ha.autoMinReplicas" .))) }}
+{{ include "ha.metadata" (dict "root" . "name" (include "ha.configMap" .) "annotations" (dict "sentinelha.io/maxmemory-percent" (include "ha.maxmemoryPercent" .) "sentinelha.io/min-replicas" (include "ha.autoMinReplicas" .) "sentinelha.io/write-safety" (include "ha.level" .))) }}
 data: {{- toYaml $files | nindent 2 }}
   {{- if include "ha.isShared" . }}
   join.conf: | {{- include "ha.joinConf" . | nindent 4 }}

@@ -51,7 +51,12 @@
           resources: {{ toJson .Values.metrics.resources }}
           {{- include "ha.containerSecurity" $pod | nindent 10 }}
           env:
+            {{- if include "ha.hasOwnUser" (list . "monitor") }}
+            - { name: REDIS_USER, value: monitor }
+            - { name: REDIS_PASSWORD, valueFrom: { secretKeyRef: { name: {{ include "ha.usersSecret" . | quote }}, key: monitor } } }
+            {{- else }}
             {{- include "ha.passwordVariable" (list . "REDIS_PASSWORD") | nindent 12 }}
+            {{- end }}
             {{- if include "ha.tlsSecret" . }}
             - { name: POD, valueFrom: { fieldRef: { fieldPath: metadata.name } } }
             - { name: REDIS_ADDR, value: "rediss://$(POD).{{ include "ha.domain" . }}:6379" }

@@ -26,7 +26,7 @@ apiVersion: v1
 kind: Secret
 {{ include "ha.metadata" (dict "root" . "name" (include "ha.usersSecret" .) "annotations" $keep) }}
 data:
-  {{- range list "replication" "supervisor" "peer" "proxy" }}
+  {{- range list "replication" "supervisor" "peer" "proxy" "app" "monitor" }}
   {{ . }}: {{ get $existing . | default (randAlphaNum 48 | b64enc) }}
   {{- end }}
 {{- end }}

@@ -83,10 +83,6 @@ record GroupPlan(
     return level.isLossless() && !isBundled();
   }
 
-  int waitReplicas() {
-    return proxiesWait() ? confirmations : 0;
-  }
-
   GroupPlan with(Level otherLevel, List<Host> otherHosts, List<Host> otherNames) {
     return new GroupPlan(
         id,

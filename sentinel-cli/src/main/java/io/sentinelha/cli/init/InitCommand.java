@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -26,14 +27,14 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "init",
     description = {
-      "Writes the files for a new group with TLS, users and a proxy.",
+      "Writes the files for a new lossless group with TLS, users and a proxy.",
       "",
       "DIR gets a directory for each machine, with its configuration, its certificate and a script"
           + " that installs them; the secrets; and a profile for the other commands. No machine is"
           + " changed: the command prints what to run.",
       "",
       "A later run adds machines, with the same authority and secrets. It asks the running group"
-          + " for its master, and checks the saved secrets."
+          + " for its master, and checks the saved secrets. With another --write-safety, it changes the running group."
     },
     parameterListHeading = "%n",
     exitCodeListHeading = "%nExit status:%n",
@@ -47,7 +48,8 @@ import picocli.CommandLine.Spec;
     footerHeading = "%nExamples:%n",
     footer = {
       "  sentinel init orders --hosts 10.0.0.1,10.0.0.2,10.0.0.3",
-      "  sentinel init jobs --hosts db1,db2,db3 --server valkey --write-safety lossless",
+      "  sentinel init jobs --hosts db1,db2,db3 --server valkey --write-safety guarded",
+      "  sentinel init orders --proxy-hosts web1,web2",
       "  sentinel init orders --hosts 10.0.0.4 --remove 10.0.0.3",
       "  sentinel init orders --hosts db1,db2,db3 --source old:6379 --source-profile old.profile",
       "  sentinel init orders --renew --cert-name redis.example.com",
@@ -130,7 +132,7 @@ public final class InitCommand implements Callable<Integer> {
     GroupPlan plan =
         saved
             .map(earlier -> options.extend(earlier, directory))
-            .orElseGet(() -> options.newPlan(root));
+            .orElseGet(() -> options.newPlan(root, linkOptions.isGiven()));
     if (authorityStep.isPresent() && !plan.tls()) {
       throw usageError(AuthorityReplacement.OPTION + " needs a group with TLS");
     }
@@ -163,7 +165,20 @@ public final class InitCommand implements Callable<Integer> {
       Host master = master(plan, saved.isEmpty(), directory, onlyUpdates ? List.of() : missing);
       missing.forEach(host -> machines.add(new MachineFiles(plan, directory, host, master)));
     }
-    List<Host> changed = changesAll ? plan.hosts() : missing;
+    LevelChange levelChange = new LevelChange(plan, directory);
+    boolean needsScripts =
+        renews
+            || !link.isEmpty()
+            || !steps.isEmpty()
+            || (changesLevel && levelChange.hasFixedProxies());
+    List<Host> changed = needsScripts ? plan.hosts() : missing;
+    ProxyMachines proxyMachines = new ProxyMachines(plan, directory);
+    List<Host> proxyHosts =
+        Stream.concat(
+                options.proxyHosts(plan).stream(),
+                authorityStep.isPresent() ? proxyMachines.existing().stream() : Stream.empty())
+            .distinct()
+            .toList();
     List<String> warnings = new ArrayList<>();
     if (!isDryRun) {
       GroupWriter writer = new GroupWriter(plan, directory, output::progress);
@@ -179,8 +194,10 @@ public final class InitCommand implements Callable<Integer> {
       List<Host> renewed =
           authorityStep.isPresent() ? authority.hostsToRenew() : renews ? plan.hosts() : missing;
       writer.write(changed, renewed, machines, authorityStep.isPresent());
+      proxyMachines.write(proxyHosts, output::progress);
       if (changesLevel) {
-        new LevelChange(plan, directory).updateMachines();
+        levelChange.updateMachines();
+        levelChange.applyToGroup(spec.root().commandLine());
       }
       linkOptions.addUser(plan, directory, output::progress).ifPresent(warnings::add);
       if (!link.isEmpty() || !missing.isEmpty()) {
@@ -204,13 +221,22 @@ public final class InitCommand implements Callable<Integer> {
         new NextSteps(
             plan,
             directory,
-            changed,
+            Stream.concat(changed.stream(), proxyHosts.stream()).toList(),
             reloads,
             linkStep,
             changesLevel,
-            linkOptions.userCommand(directory, link)),
+            linkOptions.userCommand(directory, link),
+            Optional.of(defaultLevelNote(plan))
+                .filter(_ -> saved.isEmpty() && !options.hasLevel())),
         new ReplacementGuide(steps),
         warnings);
+  }
+
+  private String defaultLevelNote(GroupPlan plan) {
+    return plan.level().isLossless()
+        ? "Each write waits for a replica and its disk. For a cache, use --write-safety none in a new directory."
+        : options.whyGuarded(linkOptions.isGiven()).orElseThrow()
+            + " rules lossless out, so a crash can lose the last writes.";
   }
 
   private NextSteps.Link linkStep(boolean isNew, GroupDirectory directory) {

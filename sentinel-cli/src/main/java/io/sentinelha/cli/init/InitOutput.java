@@ -73,7 +73,7 @@ record InitOutput(PrintWriter out, PrintWriter err, boolean json, boolean isDryR
       guide.print(out, steps);
       return;
     }
-    if (steps.machines().isEmpty()) {
+    if (steps.machines().isEmpty() && !steps.hasNewLevel()) {
       progress("No machine is new. To write a machine's files again, first delete its directory.");
     }
     steps.print(out);

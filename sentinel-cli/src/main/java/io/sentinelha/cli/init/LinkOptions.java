@@ -61,19 +61,19 @@ final class LinkOptions {
       paramLabel = "FILE",
       description =
           "A profile with an administrator's logins and the TLS files for the source. The machines"
-              + " get the files and, unless the link has a user of its own, the logins.")
+              + " get the files, but not the logins.")
   private Optional<Path> profile = Optional.empty();
 
   @Option(
       names = ADD_USER,
       description =
-          "With --source: connect to the source, and create a user there that has only the link's rights. The machines then get its login.")
+          "With --source: connect to the source, and create a user there that has only the link's rights. The machines get its login.")
   private boolean addsUser;
 
   @Option(
       names = COPY_LOGIN,
       description =
-          "Give the link the logins of --source-profile, even if it has a user of its own: for a source that can have no further"
+          "Give the link the logins of --source-profile instead: for a source that can have no further"
               + " users, or a profile whose user already has only the link's rights.")
   private boolean copiesLogin;
 
@@ -104,10 +104,7 @@ final class LinkOptions {
     Credentials atSentinels = master.isPresent() ? logins.atSupervisors() : Credentials.NONE;
     Credentials atServers = logins.atServers();
     boolean exists = Files.exists(directory.secretFile(PASSWORD));
-    // Without the option, the source has the link's user only if an earlier run has made it.
-    if (!copiesLogin
-        && (addsUser || exists)
-        && (atSentinels.password().isPresent() || atServers.password().isPresent())) {
+    if (!copiesLogin && (atSentinels.password().isPresent() || atServers.password().isPresent())) {
       // It stays the same, so that the installed links keep working during a later run.
       String password = exists ? directory.secret(PASSWORD) : GroupDirectory.randomSecret();
       files.put(PASSWORD, password + "\n");
@@ -217,7 +214,7 @@ final class LinkOptions {
     }
     if (!plan.proxy() || plan.level().isLossless()) {
       throw new IllegalArgumentException(
-          "--source needs a group that has proxies, and is not lossless");
+          "--source needs a group that has proxies, and is not lossless: first run init with --write-safety guarded");
     }
   }
 

@@ -4,9 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import io.sentinelha.core.acl.StandardUser;
+import io.sentinelha.resp.file.BoundedFiles;
 import io.sentinelha.resp.lines.ConfigTokens;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
@@ -23,6 +26,7 @@ record MachineFiles(GroupPlan plan, GroupDirectory directory, Host host, Host ma
   static final String SCRIPT = "install.sh";
   static final String SUPERVISOR_CONFIG = "sentinel.conf";
 
+  static final String PROXY_CONFIG = "proxy.conf";
   private static final String HOOKS = "hooks.conf";
   private static final String HOOK_PROFILE = "hooks.profile";
   static final String OWN_DIRECTORY = "/etc/sentinel-ha";
@@ -33,7 +37,7 @@ record MachineFiles(GroupPlan plan, GroupDirectory directory, Host host, Host ma
     files.put(plan.server().configName(), text(server()));
     files.put(SUPERVISOR_CONFIG, text(supervisor()));
     if (plan.proxy()) {
-      files.put("proxy.conf", text(proxy()));
+      files.put(PROXY_CONFIG, text(proxy()));
     }
     if (!plan.isBundled()) {
       files.put(HOOKS, marker() + "\n" + hooks());
@@ -42,7 +46,22 @@ record MachineFiles(GroupPlan plan, GroupDirectory directory, Host host, Host ma
     for (String token : List.of(GroupDirectory.ADMIN_TOKEN, GroupDirectory.VIEW_TOKEN)) {
       files.put(token, directory.secret(token) + "\n");
     }
-    files.put(SCRIPT, script());
+    files.put(SCRIPT, script(plan.server().toString()));
+    return files;
+  }
+
+  /** The same for one of the {@link ProxyMachines}. */
+  Map<String, String> proxyOnly() throws IOException {
+    List<String> lines = new ArrayList<>(List.of("bind " + InitCommand.LOOPBACK + " -::1"));
+    if (plan.tls()) {
+      lines.addAll(List.of("tls-replication yes", "tls-ca-cert-file " + OWN_DIRECTORY + "/ca.crt"));
+    }
+    lines.addAll(List.of("metrics-port 9122", "metrics-bind " + plan.metricsBind()));
+    lines.addAll(List.of("", "master " + plan.name(), "port " + GroupPlan.PROXY_PORT));
+    lines.addAll(proxyLogins());
+    Map<String, String> files = new LinkedHashMap<>();
+    files.put(PROXY_CONFIG, text(lines));
+    files.put(SCRIPT, script("none"));
     return files;
   }
 
@@ -81,11 +100,24 @@ record MachineFiles(GroupPlan plan, GroupDirectory directory, Host host, Host ma
     }
     if (plan.proxiesWait()) {
       lines.addAll(LevelChange.PERSISTENCE);
+    } else if (plan.level() == GroupPlan.Level.GUARDED && !lacksAppendOnlyFiles()) {
+      lines.add(LevelChange.APPEND_ONLY);
     }
     if (plan.level() == GroupPlan.Level.LINEARIZABLE) {
       lines.add("sync-reads yes");
     }
     return lines;
+  }
+
+  /** Whether the group was set up without them. A further machine must not differ. */
+  private boolean lacksAppendOnlyFiles() throws IOException {
+    for (Host other : plan.hosts()) {
+      Path file = directory.machine(other).resolve(plan.server().configName());
+      if (Files.exists(file)) {
+        return BoundedFiles.text(file).lines().noneMatch(LevelChange.APPEND_ONLY::equals);
+      }
+    }
+    return false;
   }
 
   private List<String> supervisor() throws IOException, NoSuchAlgorithmException {
@@ -151,12 +183,14 @@ record MachineFiles(GroupPlan plan, GroupDirectory directory, Host host, Host ma
         plan.plainProxy()
             ? List.of("port " + GroupPlan.PLAIN_PROXY_PORT, "tls-port " + GroupPlan.PROXY_PORT)
             : ports(GroupPlan.PROXY_PORT));
-    lines.add("sentinels " + plan.supervisors());
+    lines.addAll(proxyLogins());
+    return lines;
+  }
+
+  private List<String> proxyLogins() throws IOException {
+    List<String> lines = new ArrayList<>(List.of("sentinels " + plan.supervisors()));
     lines.addAll(login("sentinel-user", "sentinel-pass", StandardUser.PROXY));
     lines.addAll(login("masteruser", "masterauth", StandardUser.PROXY));
-    if (plan.proxiesWait()) {
-      lines.add("wait-replicas " + plan.waitReplicas());
-    }
     return lines;
   }
 
@@ -230,10 +264,9 @@ record MachineFiles(GroupPlan plan, GroupDirectory directory, Host host, Host ma
     return ConfigTokens.toAnyText(ConfigTokens.quote(ConfigTokens.toBytes(password)));
   }
 
-  private String script() throws IOException {
+  private String script(String server) throws IOException {
     String settings =
-        "marker='%s'\nserver=%s\nis_master=%s"
-            .formatted(marker(), plan.server(), host.equals(master));
+        "marker='%s'\nserver=%s\nis_master=%s".formatted(marker(), server, host.equals(master));
     return resource(SCRIPT).replace("# SETTINGS", settings);
   }
 

@@ -17,7 +17,8 @@ record NextSteps(
     boolean hasNewTlsFiles,
     Link link,
     boolean hasNewLevel,
-    Optional<String> userCommand) {
+    Optional<String> userCommand,
+    Optional<String> levelNote) {
 
   /** What a run has done about the link to a source. */
   enum Link {
@@ -53,7 +54,7 @@ record NextSteps(
             + quote(directory.profile().toAbsolutePath().normalize().toString()));
     if (hasNewTlsFiles && !plan.isBundled()) {
       // Redis and Valkey read the files again only on this command.
-      for (Host host : machines) {
+      for (Host host : machines.stream().filter(plan.hosts()::contains).toList()) {
         commands.add(
             "sentinel call %s --node %s CONFIG SET tls-cert-file %s/node.crt"
                 .formatted(
@@ -66,9 +67,6 @@ record NextSteps(
       commands.add(
           "sentinel set %s standby-link %s --all".formatted(plan.name(), GroupPlan.LINK_ADDRESS));
     }
-    if (hasNewLevel) {
-      commands.addAll(new LevelChange(plan, directory).commands());
-    }
     commands.add("sentinel doctor");
     return commands;
   }
@@ -80,30 +78,31 @@ record NextSteps(
       machineCommands().forEach(command -> out.println("  " + command));
       return;
     }
+    levelNote.ifPresent(out::println);
     boolean hasNewLink = link != Link.UNCHANGED;
     if (userCommand.isPresent()) {
-      out.println(
-          "\nTo keep the profile's login off the machines, first give the link a user at the source:\n");
+      out.println("\nFirst give the link its user at the source:\n");
       out.println("  " + userCommand.get());
     }
     if (!machines.isEmpty()) {
-      String packages = plan.isBundled() ? "package" : "packages " + plan.server() + "-server and";
+      boolean needsServer = !plan.isBundled() && plan.hosts().stream().anyMatch(machines::contains);
+      String packages = !needsServer ? "package" : "packages " + plan.server() + "-server and";
       out.println(
           hasNewLevel
-              ? "\nInstall the files, on one machine at a time:\n"
+              ? "\nThe proxies have a wait-replicas line. To let them follow the level, install the files on one machine at a time:\n"
               : "\nEach machine needs the " + packages + " sentinel-ha. Install the files:\n");
       machineCommands().forEach(command -> out.println("  " + command));
     }
     out.println(
         hasNewLevel
-            ? "\nThen change the running group, and check it:\n"
+            ? "\nThe running group has the new level. Check it:\n"
             : "\nThen check the group. Its members need about 15 s to find each other:\n");
     checkCommands().forEach(command -> out.println("  " + command));
     if (hasNewLink) {
       out.println("\nIf this group is to copy the source, and give up its own data, run:\n");
       out.println("  sentinel standby follow " + plan.name());
     }
-    out.println("\nApplications connect to " + entrance() + ".");
+    out.println("\n" + howApplicationsConnect());
     if (hasNewLink) {
       out.println(
           "While this group is a standby, they need a login of the source. Afterwards they can use:");
@@ -140,12 +139,12 @@ record NextSteps(
         "\nKeep " + directory.root() + " safe: it has all secrets, and adds further machines.");
   }
 
-  private String entrance() {
-    String proxies = "port " + GroupPlan.PROXY_PORT + " of any machine";
-    String supervisors = "the supervisors on port " + GroupPlan.SUPERVISOR_PORT;
-    if (plan.proxiesWait()) {
-      return proxies + ". Only writes through that port are lossless";
-    }
-    return plan.proxy() ? proxies + ", or to " + supervisors : supervisors;
+  /** One proxy's address would fail with its machine. */
+  private String howApplicationsConnect() {
+    return """
+    Applications ask the supervisors for %s: %s
+    Without Sentinel support, they use %s:%d on a machine of --proxy-hosts.\
+    """
+        .formatted(plan.name(), plan.supervisors(), InitCommand.LOOPBACK, GroupPlan.PROXY_PORT);
   }
 }

@@ -31,6 +31,18 @@ final class PlanOptions {
   private List<String> hosts = new ArrayList<>();
 
   @Option(
+      names = "--proxy-hosts",
+      paramLabel = "HOST",
+      split = ",",
+      description =
+          "Machines that get only a proxy, on "
+              + LOOPBACK
+              + ":"
+              + GroupPlan.PROXY_PORT
+              + " without TLS: those of applications without Sentinel support.")
+  private List<String> proxyHosts = new ArrayList<>();
+
+  @Option(
       names = "--name",
       paramLabel = "NAME",
       description = "The master's name (default: mymaster).")
@@ -39,15 +51,16 @@ final class PlanOptions {
   @Option(
       names = "--server",
       paramLabel = "SERVER",
-      description = "redis, valkey or bundled (default: redis, but bundled for a lossless group).")
+      description =
+          "redis, valkey or bundled (default: redis, but bundled if --write-safety asks for lossless).")
   private Optional<Server> server = Optional.empty();
 
   @Option(
       names = {"--write-safety", "--level"},
       paramLabel = "LEVEL",
       description =
-          "none, guarded (default), lossless, or with the bundled server linearizable. A later run"
-              + " converts Redis or Valkey between guarded and lossless.")
+          "none, guarded, lossless (default), or with the bundled server linearizable. With --source or --no-proxy, Redis and Valkey default to guarded. A later run"
+              + " converts the running group between guarded and lossless.")
   private Optional<Level> level = Optional.empty();
 
   @Option(names = "--no-tls", description = "Do not encrypt connections.")
@@ -115,6 +128,16 @@ final class PlanOptions {
         .isPresent();
   }
 
+  List<Host> proxyHosts(GroupPlan plan) {
+    List<Host> given = parse(proxyHosts);
+    for (Host host : given) {
+      if (plan.hosts().contains(host)) {
+        throw usageError(host + " is one of the group's machines: leave it out of --proxy-hosts");
+      }
+    }
+    return given;
+  }
+
   boolean renews() {
     return renews;
   }
@@ -123,15 +146,27 @@ final class PlanOptions {
     return hasDefaultUser;
   }
 
-  GroupPlan newPlan(Path root) {
+  /** Why a new group is not lossless although no level was given. */
+  Optional<String> whyGuarded(boolean hasLink) {
+    if (level.isPresent() || server.equals(Optional.of(Server.BUNDLED))) {
+      return Optional.empty();
+    }
+    return hasLink ? Optional.of("--source") : Optional.of("--no-proxy").filter(_ -> noProxy);
+  }
+
+  boolean hasLevel() {
+    return level.isPresent();
+  }
+
+  GroupPlan newPlan(Path root, boolean hasLink) {
     List<Host> given = parse(hosts);
     if (given.size() < MIN_HOSTS || !retired.isEmpty()) {
       throw usageError(
           root + " has no group yet: give --hosts with at least three machines, and no --remove");
     }
-    Level safety =
-        level.orElse(server.equals(Optional.of(Server.BUNDLED)) ? Level.LOSSLESS : Level.GUARDED);
-    Server kind = server.orElse(safety.isLossless() ? Server.BUNDLED : Server.REDIS);
+    Level safety = level.orElse(whyGuarded(hasLink).isPresent() ? Level.GUARDED : Level.LOSSLESS);
+    Server kind =
+        server.orElse(level.filter(Level::isLossless).isPresent() ? Server.BUNDLED : Server.REDIS);
     if (!name.orElse("mymaster").matches("\\w[\\w.-]{0,63}")) {
       throw usageError("--name takes up to 64 letters, digits, '.', '_' and '-'");
     }

@@ -3,6 +3,7 @@
 # after installing the Debian packages. It changes nothing unless all checks pass. It can be run
 # again: once it has succeeded, it replaces only the certificates, the link, the hello secret and
 # the write-safety, and only if init has changed them. It keeps a copy of each file that it replaces.
+# After a success it removes its own files, unless they are in the directory of init.
 set -eu
 # SETTINGS
 cd "$(dirname "$0")"
@@ -11,6 +12,7 @@ migration=/opt/sentinel-ha/docs/migration.md
 logins_and_role='^[[:space:]]*(user|aclfile|requirepass|replicaof|slaveof)[[:space:]]'
 hello_lines='^[[:space:]]*sentinel[[:space:]]+hello-(secret|auth)[[:space:]]'
 copies=
+needs_rewrite=
 umask 077
 
 fail() {
@@ -114,20 +116,39 @@ check_server() {
     *role:slave* | *connected_slaves:[1-9]*) fail "this server already has a master or replicas: see $migration" ;;
     *keys=*)
       $is_master || fail "this server has keys, which it would lose as a replica: move or delete them first"
-      survives_restart ||
+      survives_restart || grep -qx 'appendonly yes' $server.conf ||
         fail "this server saves no data, so its restart would lose its keys: run \"$server-cli config set save '3600 1'\""
       ;;
     *Keyspace*) ;;
     *) $is_master || fail "cannot check that this server is empty: start $server-server on its default port" ;;
   esac
-  # With appendonly, the server would ignore its snapshot, and start empty.
   if grep -qx 'appendonly yes' $server.conf && ! has_append_only_file; then
     case $info in
-      *keys=*) fail "this server's keys are not in an append-only file, so its restart would lose them: run '$server-cli config set appendonly yes', and wait for the rewrite" ;;
+      *keys=*) needs_rewrite=yes ;;
       *Keyspace*) ;;
       *) fail "cannot check that this server's keys are in an append-only file: start $server-server on its default port" ;;
     esac
   fi
+}
+
+# With appendonly, the server would ignore its snapshot, and start empty.
+write_append_only_file() {
+  echo "Writing the keys of $server-server to an append-only file"
+  [ "$($server-cli config set appendonly yes 2>&1)" = OK ] || fail "$server-server refuses 'config set appendonly yes': see its log"
+  until has_append_only_file; do
+    $server-cli info persistence 2>&1 | grep -q '^aof_last_bgrewrite_status:ok' ||
+      fail "$server-server cannot write its append-only file: see its log, and then run this again"
+    sleep 1
+  done
+}
+
+# The copy has secrets. The directory of init has the plan beside it, and must stay.
+remove_copy() {
+  if [ -f ../group.properties ]; then return; fi
+  rm -f install.sh changed $server.conf server.conf sentinel.conf proxy.conf hooks.conf hooks.profile admin-token view-token \
+    ca.crt node.crt node.key link.conf source-ca.crt source.crt source.key
+  rmdir "$PWD" 2>/dev/null || true
+  echo "Removed the files in $PWD, which held secrets"
 }
 
 # keep_copy FILE: in a directory of this run, which only root can read.
@@ -286,7 +307,7 @@ restart_supervisor() {
   systemctl restart sentinel-ha || fail "sentinel-ha did not start: see 'journalctl -u sentinel-ha', and then run this again"
 }
 
-# Only a group that is or was lossless has wait-replicas. The line goes into this group's section.
+# Only a proxy with a wait-replicas line needs a change. The line goes into this group's section.
 update_level() {
   if ! wait=$(grep -as '^wait-replicas ' proxy.conf) || grep -qxF "$(level_line)" $etc/installed; then return; fi
   level=$(level_line)
@@ -316,12 +337,31 @@ update_hello_secret() {
   restart_supervisor "its hello secret"
 }
 
+# For a machine without a server. A later run brings only another authority.
+install_proxy_only() {
+  if is_installed $etc/proxy.conf; then
+    put sentinel-ha $etc ca.crt
+  else
+    require_disabled sentinel-ha-proxy "Add the section of $PWD/proxy.conf to $etc/proxy.conf yourself, with another port"
+    require_ports sentinel-ha-proxy proxy.conf
+    put sentinel-ha $etc ca.crt proxy.conf
+  fi
+  systemctl enable --quiet sentinel-ha-proxy
+  systemctl start sentinel-ha-proxy || fail "sentinel-ha-proxy did not start: see 'journalctl -u sentinel-ha-proxy', and then run this again"
+}
+
 conf=/etc/$server/$server.conf server_unit=$server-server
 if [ $server = bundled ]; then conf=$etc/server.conf server_unit=sentinel-ha-server; fi
 # systemd applies drop-ins in the order of their names, so the operator's own win over this one.
 hooks=/etc/systemd/system/$server_unit.service.d/00-sentinel-ha.conf
 [ "$(id -u)" = 0 ] || fail "run this as root"
 [ -d $etc ] || fail "$etc is missing: install the package sentinel-ha first"
+if [ $server = none ]; then
+  install_proxy_only
+  echo "Installed"
+  remove_copy
+  exit 0
+fi
 if is_installed $etc/installed && is_installed $etc/sentinel.conf; then
   update_level
   update_hello_secret
@@ -332,11 +372,13 @@ if is_installed $etc/installed && is_installed $etc/sentinel.conf; then
     echo "Restarting sentinel-ha-proxy for its new link"
     systemctl restart sentinel-ha-proxy || fail "sentinel-ha-proxy did not start: see 'journalctl -u sentinel-ha-proxy'"
   fi
-  echo "Already installed: replaced only what init has changed. Delete $PWD, which holds secrets."
+  echo "Already installed: replaced only what init has changed"
+  remove_copy
   exit 0
 fi
 check_services
 check_server
+if [ -n "$needs_rewrite" ]; then write_append_only_file; fi
 rm -f $etc/installed
 for file in $hooks ${hooks%/*}/sentinel-ha.conf; do
   if [ -f "$file" ]; then rm "$file" && systemctl daemon-reload; fi
@@ -357,4 +399,5 @@ if [ -f hooks.conf ]; then
   systemctl daemon-reload
 fi
 mark_installed
-echo "Installed. Delete $PWD, which holds secrets."
+echo "Installed"
+remove_copy

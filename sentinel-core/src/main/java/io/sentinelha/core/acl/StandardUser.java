@@ -37,11 +37,10 @@ public enum StandardUser {
    * What redis_exporter documents, without the right to kill or pause clients, and without CONFIG
    * GET. That shows masterauth, with which a client can pose as a replica, and so have the
    * supervisors log in at an address of its choice. It has no scripts either: an endless one causes
-   * a failover.
+   * a failover. Nor does it read keys, or the slow log, which has their values.
    */
   MONITOR(
-      "%R~* +ping +info +select +client|setname +client|list +slowlog +latency +memory"
-          + " +scan +type +get +strlen +llen +scard +zcard +hlen +xlen +xinfo +pfcount",
+      "+ping +info +select +client|setname +client|list +slowlog|len +latency",
       "+ping +info +client|setname +client|list +sentinel|masters +sentinel|replicas"
           + " +sentinel|slaves +sentinel|sentinels +sentinel|ckquorum"),
   /** For applications that send only a password. Its rights must satisfy {@code AofReplay}. */

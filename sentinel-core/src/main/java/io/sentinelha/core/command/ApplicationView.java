@@ -7,6 +7,7 @@ import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.EventName;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.resp.command.ClientLibrary;
 import io.sentinelha.resp.server.CommandCall;
 import io.sentinelha.resp.server.ServerClient;
 import java.util.List;
@@ -29,7 +30,8 @@ final class ApplicationView {
     Optional<Endpoint> of(PrimaryView master);
   }
 
-  private static final Set<String> LOOKUPS =
+  /** The subcommands of SENTINEL that client libraries send. */
+  static final Set<String> LOOKUPS =
       Set.of(
           "get-master-addr-by-name",
           "get-primary-addr-by-name",
@@ -57,8 +59,12 @@ final class ApplicationView {
 
   /**
    * Whether a login may only look groups up. That of a standby's link may too, but needs a server.
+   * Applications and operators may share the default user, so there a client library decides.
    */
   static boolean includes(SentinelServer server, ServerClient client) {
+    if (client.user().equals("default") && !ClientLibrary.of(client).name().isEmpty()) {
+      return true;
+    }
     return !client.user().startsWith(StandardUser.LINK_PREFIX)
         && requireNonNull(server.commands().named("sentinel")).subcommands().stream()
             .noneMatch(command ->

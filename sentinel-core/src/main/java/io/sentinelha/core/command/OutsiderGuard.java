@@ -24,20 +24,9 @@ import java.util.stream.Stream;
  */
 record OutsiderGuard(Supplier<SupervisorView> view, Acl acl) {
 
-  /** Look-ups, and what proxies, start hooks and voters send. Those may be behind a NAT. */
+  /** Diagnostics, and what proxies, start hooks and voters send. Those may be behind a NAT. */
   private static final Set<String> OPEN =
       Set.of(
-          "get-master-addr-by-name",
-          "get-primary-addr-by-name",
-          "master",
-          "primary",
-          "masters",
-          "primaries",
-          "replicas",
-          "slaves",
-          "sentinels",
-          "myid",
-          "help",
           "ckquorum",
           "status",
           "precheck",
@@ -73,7 +62,7 @@ record OutsiderGuard(Supplier<SupervisorView> view, Acl acl) {
   void check(ServerClient client, Command command) {
     boolean changes =
         command.fullName().startsWith("sentinel|")
-            ? !OPEN.contains(command.name())
+            ? !ApplicationView.LOOKUPS.contains(command.name()) && !OPEN.contains(command.name())
             : CHANGING.contains(command.fullName());
     if (changes
         && acl.isOpen()

@@ -1,5 +1,6 @@
 package io.sentinelha.core.recorder;
 
+import io.sentinelha.resp.file.FileOps;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
