@@ -44,6 +44,7 @@ final class ProxyServerTest {
   private final AtomicBoolean stopped = new AtomicBoolean();
   private ServerSocketFactory sockets = ServerSocketFactory.getDefault();
   private int proxyPort;
+  private volatile boolean hidesItsRule;
 
   @AfterEach
   void closeAll() throws Exception {
@@ -80,12 +81,20 @@ final class ProxyServerTest {
                 }));
   }
 
-  /** Like redis-sentinel, it knows no SENTINEL PROXY. */
+  /**
+   * Like redis-sentinel, it knows no SENTINEL PROXY, unless it refuses that in a lossless group.
+   */
   private String answerAsSupervisor(String command) {
     String port = Integer.toString(masterPort.get());
+    if (hidesItsRule && command.startsWith("SENTINEL PROXY")) {
+      return "-NOPERM no\r\n";
+    }
     return switch (command) {
       case "SENTINEL MASTER m" ->
-          "%2\r\n+config-epoch\r\n+" + epoch.get() + "\r\n+down-after-milliseconds\r\n+30000\r\n";
+          (hidesItsRule ? "%3\r\n+proxy-confirms-writes\r\n+1\r\n" : "%2\r\n")
+              + "+config-epoch\r\n+"
+              + epoch.get()
+              + "\r\n+down-after-milliseconds\r\n+30000\r\n";
       case "SENTINEL GET-MASTER-ADDR-BY-NAME m" -> "*2\r\n" + bulk("127.0.0.1") + bulk(port);
       case "SENTINEL REPLICAS m", "SENTINEL SENTINELS m" -> "*0\r\n";
       default -> command.startsWith("SENTINEL PROXY") ? "-ERR unknown subcommand\r\n" : OK;
@@ -131,6 +140,16 @@ final class ProxyServerTest {
     assertThat(call("INCR", "a")).isEqualTo("1");
     until(() -> next.commands.contains("SCRIPT LOAD plain"));
     assertThat(next.commands).containsOnlyOnce("SCRIPT LOAD odd", "INFO server");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, -1, 1", "true, -1, UNCONFIRMED", "true, 0, 1"})
+  void proxyThatCannotLearnTheReplicaSetAcknowledgesNoWriteUnlessToldTo(
+      boolean isLossless, String waitReplicas, String reply) throws Exception {
+    hidesItsRule = isLossless;
+    startProxy(startMaster(OK), "--wait-replicas", waitReplicas, "--wait-timeout", "50");
+
+    assertThat(call("INCR", "a")).startsWith(reply);
   }
 
   @Test

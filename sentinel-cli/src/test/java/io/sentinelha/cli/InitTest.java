@@ -29,6 +29,8 @@ final class InitTest {
 
   private static final String PLAIN = "--hosts a.test,b.test,c.test --no-tls";
 
+  private static final String GUARDED = " --write-safety guarded";
+
   private Path group;
 
   @BeforeEach
@@ -60,16 +62,44 @@ final class InitTest {
 
   @ParameterizedTest
   @CsvSource({"redis", "valkey"})
-  void aLosslessGroupOfStockServersHasHooksAndProxiesThatWait(String server) throws Exception {
-    String out = succeed(PLAIN + " --write-safety lossless --server " + server);
+  void aNewGroupIsLosslessByItsLevelAlone(String server) throws Exception {
+    String out = succeed(PLAIN + " --server " + server);
 
     assertThat(read("a.test/" + server + ".conf"))
         .contains("appendonly yes\nappendfsync always\n")
         .doesNotContain("sync-replicas");
-    assertThat(read("a.test/proxy.conf")).contains("wait-replicas 1");
+    assertThat(read("a.test/proxy.conf")).doesNotContain("wait-replicas");
     assertThat(read("a.test/sentinel.conf")).contains("write-safety mymaster lossless");
     assertThat(read("a.test/hooks.conf")).contains("hook start");
-    assertThat(out).doesNotContain("the supervisors on port");
+    assertThat(out)
+        .contains("For a cache", "a.test:26379,b.test:26379")
+        .doesNotContain("any machine");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"--no-proxy, --no-proxy", "--source old.test:6379, --source"})
+  void anOptionThatRulesLosslessOutGivesAGuardedGroupWithFiles(String options, String named)
+      throws Exception {
+    assertThat(succeed(PLAIN + " " + options))
+        .contains("write-safety guarded", named + " rules lossless out");
+    assertThat(read("a.test/redis.conf")).contains("appendonly yes").doesNotContain("appendfsync");
+  }
+
+  @Test
+  void aMachineWithOnlyAProxyGetsNoKeyAndFollowsTheAuthority() throws Exception {
+    succeed("--hosts a.test,b.test,c.test");
+
+    assertThat(succeed("--proxy-hosts web.test"))
+        .contains("sh web.test/install.sh")
+        .doesNotContain("a.test/install.sh");
+    assertThat(group.resolve("web.test").toFile().list())
+        .containsExactlyInAnyOrder("ca.crt", "proxy.conf", "install.sh");
+    assertThat(read("web.test/proxy.conf").lines())
+        .contains("bind 127.0.0.1 -::1", "port 7379", "tls-replication yes");
+
+    assertThat(succeed("--replace-authority trust")).contains("sh web.test/install.sh");
+    assertThat(read("web.test/ca.crt")).isEqualTo(read("a.test/ca.crt"));
+    assertThat(init("--proxy-hosts a.test").err()).contains("one of the group's machines");
   }
 
   @Test
@@ -79,7 +109,6 @@ final class InitTest {
 
     for (String host : List.of("a.test", "f.test")) {
       assertThat(read(host + "/sentinel.conf")).contains("min-replicas-to-write mymaster 2");
-      assertThat(read(host + "/proxy.conf")).contains("wait-replicas 2");
     }
     assertThat(read("group.properties")).contains("format=4");
     assertThat(init("--remove f.test").err()).contains("each write needs 2 replicas");
@@ -95,32 +124,33 @@ final class InitTest {
     succeed("--hosts f.test --master-host a.test");
 
     assertThat(read("f.test/sentinel.conf")).doesNotContain("min-replicas-to-write");
-    assertThat(read("f.test/proxy.conf")).contains("wait-replicas 1");
     assertThat(read("group.properties")).contains("format=4");
   }
 
   @Test
-  void aLaterRunConvertsAGuardedGroupAndTurnsItBack() throws Exception {
-    succeed(PLAIN);
+  void aLaterRunWithoutContactGivesTheCommandsThatConvertTheGroup() throws Exception {
+    succeed(PLAIN + GUARDED);
 
-    String out = succeed("--write-safety lossless");
-
-    assertThat(out)
-        .contains("on one machine at a time")
-        .containsSubsequence(
-            "c.test/install.sh", "appendonly yes", "mymaster write-safety lossless");
-    assertThat(succeed("--write-safety lossless")).isEqualTo(out);
-    assertThat(read("b.test/proxy.conf")).containsOnlyOnce("wait-replicas 1");
+    assertThat(succeed("--write-safety lossless --master-host a.test"))
+        .containsSubsequence("appendfsync always", "mymaster write-safety lossless")
+        .doesNotContain("install.sh");
     assertThat(read("b.test/sentinel.conf")).contains("lossless").doesNotContain("guarded");
     succeed("--hosts d.test --master-host a.test");
-    assertThat(read("d.test/proxy.conf")).contains("wait-replicas 1");
+    assertThat(read("d.test/redis.conf")).contains("appendfsync always");
 
-    assertThat(succeed("--write-safety guarded"))
+    assertThat(succeed("--master-host a.test" + GUARDED))
         .contains("write-safety guarded")
         .doesNotContain("appendonly");
-    assertThat(read("d.test/proxy.conf"))
-        .contains("wait-replicas 0")
-        .doesNotContain("wait-replicas 1");
+  }
+
+  @Test
+  void aConversionLetsTheProxiesOfAReleasedDirectoryFollowTheLevel() throws Exception {
+    TestResources.copy("released/init-1.4.0", group);
+
+    assertThat(succeed("--master-host a.test" + GUARDED)).contains("c.test/install.sh");
+    assertThat(read("b.test/proxy.conf"))
+        .containsOnlyOnce("wait-replicas")
+        .contains("wait-replicas -1");
   }
 
   @Test
@@ -154,17 +184,13 @@ final class InitTest {
     Path other = group.resolveSibling("other");
     assertThat(CliResult.of("init", other.toString(), "--hosts", "x.test,y.test,z.test").status())
         .isZero();
-    succeed("--hosts a.test,b.test,c.test");
+    succeed("--hosts a.test,b.test,c.test" + GUARDED);
     String script = read("a.test/install.sh");
 
     String source =
         "--source x.test:26379,y.test:26379 --source-master mymaster --source-profile "
             + other.resolve("profile");
     String admin = Files.readString(other.resolve("secrets/admin")).strip();
-    assertThat(init(source).err()).contains("the login of", "--add-source-user");
-    assertThat(read("a.test/link.conf")).contains("source-user admin", admin);
-
-    giveTheLinkAUser();
     String out = succeed(source);
     succeed("--hosts d.test --master-host a.test");
 
@@ -202,14 +228,9 @@ final class InitTest {
     assertThat(read("a.test/sentinel.conf")).contains("standby-link mymaster 127.0.0.1:7380");
   }
 
-  /** What {@code --add-source-user} leaves in the directory. */
-  private void giveTheLinkAUser() throws IOException {
-    Files.writeString(group.resolve("secrets/source-password"), "password-of-the-link\n");
-  }
-
   @Test
   void aNewMachineOfALinkedGroupComesWithTheStepForTheOtherSite() throws Exception {
-    succeed(PLAIN);
+    succeed(PLAIN + GUARDED);
     assertThat(init("--source old.test:6379").err()).doesNotContain("another site");
 
     assertThat(init("--hosts d.test --master-host a.test").err())
@@ -218,7 +239,7 @@ final class InitTest {
 
   @Test
   void aLinkHasOnlyTheLoginAndTheFilesOfTheLatestProfile() throws Exception {
-    succeed(PLAIN);
+    succeed(PLAIN + GUARDED);
     Path profile = group.resolveSibling("old.profile");
     String source = "--source old.test:6379 --source-profile " + profile;
     Files.writeString(group.resolveSibling("any.pem"), "content");
@@ -229,7 +250,6 @@ final class InitTest {
     assertThat(group.resolve("a.test/source.key")).exists();
 
     Files.writeString(profile, "password hunter2\n");
-    giveTheLinkAUser();
     assertThat(new InitDirectory(group).succeedTwice(source).err()).isEmpty();
     assertThat(read("a.test/link.conf"))
         .contains("source-user link-", "source-pass " + read("secrets/source-password"))
@@ -272,7 +292,7 @@ final class InitTest {
         .contains(
             "masterauth " + Files.readString(released.resolve("secrets/replication")),
             "user default off ~* &* +@all")
-        .doesNotContain("user monitor");
+        .doesNotContain("user monitor", "appendonly");
     assertThat(read("group.properties")).contains("format=4", "hosts=a.test,b.test,c.test,d.test");
   }
 
@@ -304,7 +324,6 @@ final class InitTest {
         .contains(
             "sentinel hello-secret " + Files.readString(released.resolve("secrets/hello-secret")),
             "sentinel write-safety mymaster lossless");
-    assertThat(read("d.test/proxy.conf")).contains("wait-replicas 1");
     assertThat(read("group.properties")).contains("format=4", "hosts=a.test,b.test,c.test,d.test");
   }
 

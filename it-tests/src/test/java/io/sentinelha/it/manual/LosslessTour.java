@@ -61,7 +61,7 @@ final class LosslessTour {
 
   private void failRedis() throws IOException, InterruptedException {
     String options =
-        "proxy --bind 10.0.0.9 --port 7379 --master mymaster --sentinels 10.0.0.1:26379 --wait-replicas 1";
+        "proxy --bind 10.0.0.9 --port 7379 --master mymaster --sentinels 10.0.0.1:26379";
     List<String> proxy = new ArrayList<>(List.of(options.split(" ")));
     proxy.add(0, Product.launcher());
     entry = network.start(proxy, "10.0.0.9", 7379, "");

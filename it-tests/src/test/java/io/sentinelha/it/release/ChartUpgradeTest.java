@@ -3,6 +3,7 @@ package io.sentinelha.it.release;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import io.sentinelha.core.acl.StandardUser;
 import io.sentinelha.testkit.SharesCores;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -112,6 +113,61 @@ final class ChartUpgradeTest {
 
     assertThat(redisConf(values.formatted(later)))
         .contains("\nmin-replicas-to-write " + confirmations + "\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "{} | lossless",
+        "writeSafety: guarded | guarded",
+        "proxy: {enabled: false} | guarded"
+      })
+  void anUpgradeWithoutValuesKeepsTheLevel(String first, String level) throws IOException {
+    cluster.add(cluster.render(first));
+
+    assertThat(sentinelConf("{}")).contains("write-safety mymaster " + level);
+  }
+
+  @Test
+  void aReleaseThatHasRecordedNoLevelStaysGuarded() throws IOException {
+    cluster.add(
+        Manifest.parse("{apiVersion: v1, kind: ConfigMap, metadata: {name: cache}, data: {}}"));
+
+    assertThat(sentinelConf("{}")).contains("write-safety mymaster guarded");
+    assertThat(cluster.notes()).contains("A crash can lose the last writes");
+  }
+
+  private String sentinelConf(String values) throws IOException {
+    Manifest manifest = cluster.render(values);
+    return ""
+        + manifest
+            .filesOf(manifest.get("StatefulSet", "cache-sentinel").at("/spec/template"))
+            .get("sentinel.conf");
+  }
+
+  @Test
+  void applicationsAndTheExporterGetUsersOfTheirOwn() throws IOException {
+    Manifest manifest = cluster.render("metrics: {enabled: true}");
+
+    assertThat(manifest.filesOf(manifest.dataPod()).get("redis-pod.conf"))
+        .contains("${APP_PASSWORD}\" " + StandardUser.APP.rulesOnDataNodes(false) + "\n")
+        .contains("${MONITOR_PASSWORD}\" " + StandardUser.MONITOR.rulesOnDataNodes(false) + "\n");
+    assertThat(manifest.get("Secret", "cache-service-users").path("data").propertyNames())
+        .contains("app", "monitor");
+    assertThat(manifest.dataPod().toString())
+        .contains("REDIS_USER", "APP_PASSWORD", "MONITOR_PASSWORD");
+    assertThat(cluster.notes()).contains("user app");
+  }
+
+  @Test
+  void aUserOfTheValuesKeepsItsName() throws IOException {
+    Manifest manifest =
+        cluster.render("auth: {users: [{name: app, existingSecret: mine, rules: +get}]}");
+
+    assertThat(manifest.filesOf(manifest.dataPod()).get("redis-pod.conf"))
+        .containsOnlyOnce("user app ")
+        .doesNotContain("APP_PASSWORD");
   }
 
   @Test

@@ -58,7 +58,7 @@ final class ChartValuesTest {
           sentinel: {image: {repository: bitnami/redis-sentinel}} | name the image of Sentinel HA
           {standby: {enabled: true, source: {server: "old:6379"}}, writeSafety: lossless} | a standby cannot have
           {standby: {enabled: true, source: {server: "old:6379"}}, proxy: {enabled: false}} | needs data pods and proxies
-          server: bundled                            | needs writeSafety lossless
+          {server: bundled, writeSafety: guarded}    | needs writeSafety lossless
           {server: stock, writeSafety: linearizable} | needs the bundled server
           {server: stock, writeSafety: lossless, proxy: {enabled: false}} | needs proxy.enabled
           proxy: {replicas: 2}                       | replicas
@@ -185,8 +185,6 @@ final class ChartValuesTest {
         .contains(
             "sync-replicas 1",
             "sync-requires-term yes",
-            "sync-replicas-timeout 2000",
-            "sync-reads-timeout 10000",
             "sync-reads yes",
             "write-safety mymaster linearizable");
     assertThatThrownBy(
@@ -196,10 +194,10 @@ final class ChartValuesTest {
 
   /** A changed monitor line or server would keep a guarded release from being converted. */
   @Test
-  void losslessStockServersKeepTheirImageAndAddressAndGetProxiesThatWait() throws IOException {
-    assertThat(render("{writeSafety: lossless, server: stock, image: {repository: valkey/valkey}}"))
+  void aNewReleaseIsLosslessOnItsImageAndKeepsTheAddressOfAGuardedOne() throws IOException {
+    assertThat(render("image: {repository: valkey/valkey}"))
         .contains(
-            "wait-replicas 1",
+            "announce-ip cache-proxy.",
             "appendfsync always",
             "write-safety mymaster lossless",
             "server: stock",

@@ -8,12 +8,12 @@ import io.sentinelha.it.CheckedCommand;
 import io.sentinelha.it.Cli;
 import io.sentinelha.it.NamespaceNetwork;
 import io.sentinelha.it.Product;
-import io.sentinelha.it.Waits;
 import io.sentinelha.it.setup.Machine.Service;
 import io.sentinelha.testkit.SharesCores;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -135,11 +135,12 @@ final class InstallScriptTest {
     machine.run("redis-cli", "set", "key", "value");
     machine.run("redis-cli", "config", "set", "save", "");
     assertRefused("redis/replica", "would lose as a replica");
-    assertRefused("redis/master", "saves no data");
+    init("cache --hosts master,replica,third --no-tls --write-safety none");
+    assertRefused("cache/master", "saves no data");
 
     machine.run("redis-cli", "config", "set", "save", "3600 1");
 
-    assertThat(install("redis/master")).contains("Installed.");
+    assertThat(install("cache/master")).contains("Installed.");
   }
 
   private void init(String line) throws IOException {
@@ -204,33 +205,53 @@ final class InstallScriptTest {
   }
 
   @Test
-  void keysThatOnlyASnapshotHasAreRefusedForALosslessGroup() throws IOException {
-    init("kept --server redis --write-safety lossless --hosts master,replica,third --no-tls");
+  void keysThatOnlyASnapshotHasGetAnAppendOnlyFile() throws IOException {
     machine.startFreshRedis();
     machine.run("redis-cli", "set", "key", "value");
-    assertRefused("kept/master", "config set appendonly yes");
 
-    machine.run("redis-cli", "config", "set", "appendonly", "yes");
-    Waits.until(
-        "the rewrite has ended",
-        () -> machine.run("redis-cli", "info").contains("aof_rewrite_in_progress:0"));
+    assertThat(install("redis/master")).contains("to an append-only file", "Installed.");
+    assertThat(machine.run("sh", "-c", "cat /var/lib/redis/appendonlydir/*.rdb | grep -ac value"))
+        .startsWith("1");
+  }
 
-    assertThat(install("kept/master")).contains("Installed.");
+  @Test
+  void aCopyIsRemovedOnlyAfterASuccess(@TempDir Path home) throws IOException {
+    Path copy = home.resolve("master");
+    machine.run("cp", "-rp", "" + groups.resolve("bundled/master"), "" + copy);
+    machine.run("touch", "/var/lib/sentinel-ha/earlier");
+    assertThatIOException().isThrownBy(() -> install("" + copy));
+    machine.run("rm", "/var/lib/sentinel-ha/earlier");
+
+    assertThat(install("" + copy)).contains("Installed.");
+    assertThat(copy).doesNotExist();
+    install("bundled/master");
+    assertThat(groups.resolve("bundled/master/install.sh")).exists();
+  }
+
+  @Test
+  void aMachineWithoutAServerGetsOnlyAProxy() throws IOException {
+    init("web --hosts master,replica,third --proxy-hosts app --no-tls");
+
+    assertThat(install("web/app")).contains("Installed.");
+    assertThat(machine.run("cat", "/etc/sentinel-ha/proxy.conf")).contains("bind 127.0.0.1");
+    assertThat(Service.values()).filteredOn(machine::isRequested).containsOnly(Service.PROXY);
   }
 
   @Test
   void aChangedLevelReachesOnlyThisGroupsSectionOfTheProxyAndOnlyOnce() throws IOException {
     String proxy = "/etc/sentinel-ha/proxy.conf";
-    init("level --hosts master,replica,third --no-tls");
+    init("level --hosts master,replica,third --no-tls --write-safety guarded");
+    Files.writeString(
+        groups.resolve("level/master/proxy.conf"), "wait-replicas 0\n", StandardOpenOption.APPEND);
     install("level/master");
     machine.run("sh", "-c", "printf 'master other\\nwait-replicas 7\\n' >>" + proxy);
     machine.forgetRequests();
 
-    init("level --write-safety lossless");
+    init("level --write-safety lossless --master-host master");
 
     assertThat(install("level/master")).contains("Reloading");
     assertThat(machine.run("cat", proxy))
-        .contains("mymaster\nwait-replicas 1", "other\nwait-replicas 7");
+        .contains("mymaster\nwait-replicas -1", "other\nwait-replicas 7");
     assertThat(machine.run("cat", "/etc/sentinel-ha/sentinel.conf"))
         .contains("mymaster lossless")
         .doesNotContain("guarded");

@@ -16,17 +16,13 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Converts a guarded group from {@code init} with the commands that it prints, and turns it back.
- */
+/** Converts a guarded group from {@code init} with one command, and turns it back. */
 final class LosslessConversionTest {
 
   @TempDir private Path directory;
   private long count;
 
-  /**
-   * Only the soak has the time. In CI, the script and the proxy's reload have tests of their own.
-   */
+  /** Only the soak has the time. */
   @TestFactory
   Stream<DynamicTest> conversion() {
     return Soak.choose(
@@ -35,7 +31,7 @@ final class LosslessConversionTest {
   }
 
   private void convertAndTurnBack() throws Exception {
-    try (InitializedGroup group = InitializedGroup.start(directory)) {
+    try (InitializedGroup group = InitializedGroup.start(directory, "--write-safety", "guarded")) {
       changeUnderWrites(group, "lossless");
       Machine former = group.master();
       String unverified = "the start of " + former.address();
@@ -76,21 +72,9 @@ final class LosslessConversionTest {
     change.get();
   }
 
-  private static void change(InitializedGroup group, String level)
-      throws IOException, InterruptedException {
+  private static void change(InitializedGroup group, String level) throws IOException {
     Cli.Outcome init = group.sentinel("init", group.files().toString(), "--write-safety", level);
     assertThat(init.status()).as("%s", init).isZero();
-    for (Machine machine : group.machines()) {
-      machine.run("sh", group.files().resolve(machine.address()).resolve("install.sh").toString());
-      machine.reload(Service.PROXY);
-      machine.start(Service.SUPERVISOR);
-      machine.awaitListening(Service.SUPERVISOR);
-    }
-    group.awaitFormed();
-    String prefix = "  sentinel ";
-    for (String line : init.out().stream().filter(text -> text.startsWith(prefix)).toList()) {
-      Cli.Outcome step = group.sentinel(line.substring(prefix.length()).split(" "));
-      assertThat(step.status()).as("%s: %s", line, step).isZero();
-    }
+    assertThat(init.out()).noneMatch(line -> line.contains("install.sh"));
   }
 }

@@ -9,6 +9,8 @@ import java.net.InetSocketAddress;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class MasterRouterTest {
   private static final HostPort A = HostPort.parse("a:1");
@@ -207,6 +209,15 @@ final class MasterRouterTest {
 
     unset.onDownAfter(S2, 5_000);
     assertThat(unset.holdMillis()).isEqualTo(15_000);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 1000, 10000", "0, 30000, 35000", "10000, 30000, 10000"})
+  void unsetServerTimeoutOutlastsDownAfter(long configured, long downAfter, long expected) {
+    var following = new MasterRouter(new MasterRouter.Policy(0, configured, 0, "", 3), 0);
+    following.onDownAfter(S1, downAfter);
+
+    assertThat(following.serverTimeoutMillis()).isEqualTo(expected);
   }
 
   @Test

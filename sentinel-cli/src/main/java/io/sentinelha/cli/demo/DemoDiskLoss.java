@@ -21,8 +21,7 @@ record DemoDiskLoss(ProcessGroup group, Path directory, PrintWriter out) {
 
   /** Returns true if the next master has every acknowledged write. */
   boolean run() throws IOException, InterruptedException {
-    ServerProcess proxy =
-        group.startProxyProcess(SelfCommandLine.command(), "--wait-replicas", "1");
+    ServerProcess proxy = group.startProxyProcess(SelfCommandLine.command());
     out.printf("  %-10s %s:%s%n", "proxy", proxy.host(), proxy.port);
     ServerProcess former = group.master();
     try (DemoCounter client =

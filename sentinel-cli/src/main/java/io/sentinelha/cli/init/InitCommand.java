@@ -197,7 +197,9 @@ public final class InitCommand implements Callable<Integer> {
       proxyMachines.write(proxyHosts, output::progress);
       if (changesLevel) {
         levelChange.updateMachines();
-        levelChange.applyToGroup(spec.root().commandLine());
+        if (masterHost.isEmpty()) {
+          levelChange.applyToGroup(spec.commandLine().getErr());
+        }
       }
       linkOptions.addUser(plan, directory, output::progress).ifPresent(warnings::add);
       if (!link.isEmpty() || !missing.isEmpty()) {
@@ -226,8 +228,10 @@ public final class InitCommand implements Callable<Integer> {
             linkStep,
             changesLevel,
             linkOptions.userCommand(directory, link),
-            Optional.of(defaultLevelNote(plan))
-                .filter(_ -> saved.isEmpty() && !options.hasLevel())),
+            saved.isEmpty() && !options.hasLevel()
+                ? Optional.of(defaultLevelNote(plan))
+                : Optional.empty(),
+            changesLevel && masterHost.isPresent() ? levelChange.commands() : List.of()),
         new ReplacementGuide(steps),
         warnings);
   }

@@ -1,13 +1,14 @@
 package io.sentinelha.cli.init;
 
 import io.sentinelha.cli.client.CommandFailedException;
+import io.sentinelha.cli.control.SetCommand;
 import io.sentinelha.cli.init.GroupPlan.Level;
+import io.sentinelha.cli.settings.SetServerCommand;
 import io.sentinelha.resp.file.BoundedFiles;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -75,30 +76,37 @@ record LevelChange(GroupPlan plan, GroupDirectory directory) {
         && BoundedFiles.text(file).lines().anyMatch(line -> line.matches("wait-replicas \\d+"));
   }
 
-  /** Runs the commands that change the running group. Their tables go to standard error. */
-  void applyToGroup(CommandLine sentinel) {
-    List<String> commands =
-        Stream.concat(
-                persistence().stream().map(line -> "set-server " + plan.name() + " " + line),
-                Stream.of("set --all " + plan.name() + " write-safety " + plan.level()))
-            .toList();
-    PrintWriter out = sentinel.getOut();
-    try {
-      sentinel.setOut(sentinel.getErr());
-      for (String command : commands) {
-        List<String> words = new ArrayList<>(List.of(command.split(" ", -1)));
-        words.add(1, "--profile=" + directory.profile());
-        int status = sentinel.execute(words.toArray(String[]::new));
-        if (status != 0) {
-          throw new CommandFailedException(
-              status,
-              "%s has the new level, but the running group may not: correct the error above, and run this again"
-                  .formatted(directory.root()));
+  /** What changes the running group, without {@code sentinel}. */
+  List<String> commands() {
+    return Stream.concat(
+            persistence().stream().map(line -> "set-server " + plan.name() + " " + line),
+            Stream.of("set --all " + plan.name() + " write-safety " + plan.level()))
+        .toList();
+  }
+
+  /** Runs the {@link #commands}, whose output shows the progress. */
+  void applyToGroup(PrintWriter progress) {
+    for (String text : commands()) {
+      String[] arguments = text.split(" ", -1);
+      arguments[0] = "--profile=" + directory.profile();
+      try {
+        if (text.startsWith("set-server")) {
+          parsed(new SetServerCommand(), arguments, progress).call();
+        } else {
+          parsed(new SetCommand(), arguments, progress).call();
         }
+      } catch (CommandFailedException e) {
+        throw new CommandFailedException(
+            e.status(),
+            "%s\n%s has the new level, but the running group may not. Run this again, or add --master-host to get the commands instead"
+                .formatted(e.text(), directory.root()));
       }
-    } finally {
-      sentinel.setOut(out);
     }
+  }
+
+  private static <T> T parsed(T command, String[] arguments, PrintWriter output) {
+    new CommandLine(command).setOut(output).setErr(output).parseArgs(arguments);
+    return command;
   }
 
   private List<String> persistence() {

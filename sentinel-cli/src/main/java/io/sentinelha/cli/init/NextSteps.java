@@ -18,7 +18,8 @@ record NextSteps(
     Link link,
     boolean hasNewLevel,
     Optional<String> userCommand,
-    Optional<String> levelNote) {
+    Optional<String> levelNote,
+    List<String> levelCommands) {
 
   /** What a run has done about the link to a source. */
   enum Link {
@@ -67,6 +68,7 @@ record NextSteps(
       commands.add(
           "sentinel set %s standby-link %s --all".formatted(plan.name(), GroupPlan.LINK_ADDRESS));
     }
+    levelCommands.forEach(command -> commands.add("sentinel " + command));
     commands.add("sentinel doctor");
     return commands;
   }
@@ -95,7 +97,9 @@ record NextSteps(
     }
     out.println(
         hasNewLevel
-            ? "\nThe running group has the new level. Check it:\n"
+            ? levelCommands.isEmpty()
+                ? "\nThe running group has the new level. Check it:\n"
+                : "\nThen change the running group, and check it:\n"
             : "\nThen check the group. Its members need about 15 s to find each other:\n");
     checkCommands().forEach(command -> out.println("  " + command));
     if (hasNewLink) {

@@ -144,7 +144,7 @@ write_append_only_file() {
 
 # The copy has secrets. The directory of init has the plan beside it, and must stay.
 remove_copy() {
-  if [ -f ../group.properties ]; then return; fi
+  if [ -f ../group.properties ] || [ "$PWD" = $etc ] || [ ! -w . ]; then return; fi
   rm -f install.sh changed $server.conf server.conf sentinel.conf proxy.conf hooks.conf hooks.profile admin-token view-token \
     ca.crt node.crt node.key link.conf source-ca.crt source.crt source.key
   rmdir "$PWD" 2>/dev/null || true
@@ -358,7 +358,7 @@ hooks=/etc/systemd/system/$server_unit.service.d/00-sentinel-ha.conf
 [ -d $etc ] || fail "$etc is missing: install the package sentinel-ha first"
 if [ $server = none ]; then
   install_proxy_only
-  echo "Installed"
+  echo "Installed."
   remove_copy
   exit 0
 fi
@@ -372,7 +372,7 @@ if is_installed $etc/installed && is_installed $etc/sentinel.conf; then
     echo "Restarting sentinel-ha-proxy for its new link"
     systemctl restart sentinel-ha-proxy || fail "sentinel-ha-proxy did not start: see 'journalctl -u sentinel-ha-proxy'"
   fi
-  echo "Already installed: replaced only what init has changed"
+  echo "Already installed: replaced only what init has changed."
   remove_copy
   exit 0
 fi
@@ -399,5 +399,5 @@ if [ -f hooks.conf ]; then
   systemctl daemon-reload
 fi
 mark_installed
-echo "Installed"
+echo "Installed."
 remove_copy

@@ -175,8 +175,8 @@ final class LosslessCases {
             + " "
             + StandardUser.PROXY.rulesOnDataNodes(false));
     group.start();
-    Daemon proxy = group.newProxy().with("masteruser proxy", "wait-replicas 1");
-    group.see(LOSSLESS_NO_WAIT).follow("start a proxy with wait-replicas 1", proxy::start);
+    Daemon proxy = group.newProxy().with("masteruser proxy");
+    group.see(LOSSLESS_NO_WAIT).follow("start a proxy", proxy::start);
     group.server(1).send("CONFIG SET replica-priority 0");
     group.see(PRIORITY_0_CONFIRMS).paste();
     try (RespClient direct = group.server(0).connect()) {

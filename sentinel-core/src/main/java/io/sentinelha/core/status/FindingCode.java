@@ -382,7 +382,7 @@ public enum FindingCode {
   LOSSLESS_NO_WAIT(
       Section.SETUP,
       "A lossless group of Redis or Valkey has no proxy, or one that acknowledges writes too early. It is only a note if the supervisor has never seen a proxy of the group.",
-      "Give every proxy `wait-replicas`, and reload it."),
+      "Start a proxy, or remove `wait-replicas` from its file and reload it."),
   LOSSLESS_START_ROLE(
       Section.SETUP,
       "A server of such a group has restarted with a role, so it could have spread a loss of its data.",

@@ -1,6 +1,6 @@
 package io.sentinelha.core.command;
 
-import static io.sentinelha.core.command.MasterLookupTest.unused;
+import static io.sentinelha.core.command.SupervisorUnderTest.unused;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 

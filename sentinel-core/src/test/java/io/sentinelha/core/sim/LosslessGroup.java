@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.function.LongFunction;
 
 /** Three supervisors and some bundled servers at write-safety lossless, for scripted scenarios. */
-final class LosslessGroup {
+public final class LosslessGroup {
 
   static final PrimarySettings SETTINGS =
       PrimarySettings.defaults(2)
@@ -28,7 +28,7 @@ final class LosslessGroup {
           .withFailoverTimeoutMillis(10_000)
           .withWriteSafety(WriteSafety.LOSSLESS);
 
-  final SimulationRun world;
+  public final SimulationRun world;
   final AcknowledgedWrites writes;
 
   /** Every server has sync-replicas in its configuration. No time has passed yet. */
@@ -43,7 +43,7 @@ final class LosslessGroup {
   }
 
   /** A running group of three Redis servers, set up as by {@code sentinel init}. */
-  static LosslessGroup ofStockServers() {
+  public static LosslessGroup ofStockServers() {
     LosslessGroup group = of(3);
     group.world.servers().forEach(LosslessGroup::makeStock);
     group.world.runUntil(
@@ -78,7 +78,7 @@ final class LosslessGroup {
     return this;
   }
 
-  SimulatedDataServer server(int n) {
+  public SimulatedDataServer server(int n) {
     return world.data(n);
   }
 
@@ -112,7 +112,7 @@ final class LosslessGroup {
     return stock().outage().map(StockView.Wait::obstacle);
   }
 
-  void forgetEvents() {
+  public void forgetEvents() {
     world.supervisors().forEach(supervisor -> supervisor.notices.clear());
   }
 

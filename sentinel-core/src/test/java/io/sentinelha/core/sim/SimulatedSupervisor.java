@@ -297,7 +297,7 @@ public final class SimulatedSupervisor extends SimulatedSentinel {
     }
   }
 
-  void feed(Event event) {
+  public void feed(Event event) {
     if (!isRunning()) {
       return;
     }

@@ -258,7 +258,7 @@ public final class SimulationRun {
     return dataOf(MASTER).get(n - 1);
   }
 
-  SimulatedSupervisor supervisor(int n) {
+  public SimulatedSupervisor supervisor(int n) {
     return supervisors().get(n - 1);
   }
 

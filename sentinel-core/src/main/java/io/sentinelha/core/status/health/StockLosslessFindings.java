@@ -66,7 +66,7 @@ public record StockLosslessFindings(
     Finding finding =
         FindingCode.LOSSLESS_NO_WAIT.warning(
             "no proxy is running, so only writes that a client confirms with WAIT are lossless",
-            "start a proxy with wait-replicas " + needed() + ", and connect the clients to it");
+            "start a proxy, and connect the clients to it");
     return hasHadProxy ? finding : finding.asNote().about("that all clients send WAIT");
   }
 
@@ -95,7 +95,7 @@ public record StockLosslessFindings(
             .warning(
                 "the proxy %s has wait-replicas %s, so a failover can lose its clients' writes"
                     .formatted(proxy.address(), health.waitReplicas()),
-                "set wait-replicas " + needed() + " in its file, and reload it")
+                "remove wait-replicas from its file, and reload it")
             .about(proxy.address()));
   }
 
