@@ -67,6 +67,10 @@ has_append_only_file() {
   [ "$($server-cli info persistence 2>&1 | grep -Ec "$complete")" = 4 ]
 }
 
+has_no_data_files() {
+  grep -Eq "^dir +\"?/var/lib/$server/?\"? *\$" "$conf" && [ "$(grep -Eic '^ *(dir|include) ' "$conf")" = 1 ] && [ -z "$(ls -A /var/lib/$server)" ]
+}
+
 survives_restart() {
   [ -n "$($server-cli config get save | sed -n 2p)" ] || grep -Eiq '^[[:space:]]*appendonly[[:space:]]+"?yes' "$conf"
 }
@@ -126,7 +130,7 @@ check_server() {
     case $info in
       *keys=*) needs_rewrite=yes ;;
       *Keyspace*) ;;
-      *) fail "cannot check that this server's keys are in an append-only file: start $server-server on its default port" ;;
+      *) has_no_data_files || fail "cannot check that this server's keys are in an append-only file: start $server-server on its default port" ;;
     esac
   fi
 }
@@ -339,15 +343,16 @@ update_hello_secret() {
 
 # For a machine without a server. A later run brings only another authority.
 install_proxy_only() {
-  if is_installed $etc/proxy.conf; then
+  if is_installed $etc/proxy.conf && systemctl is-active --quiet sentinel-ha-proxy; then
     put sentinel-ha $etc ca.crt
-  else
-    require_disabled sentinel-ha-proxy "Add the section of $PWD/proxy.conf to $etc/proxy.conf yourself, with another port"
-    require_ports sentinel-ha-proxy proxy.conf
-    put sentinel-ha $etc ca.crt proxy.conf
+    return
   fi
+  is_installed $etc/proxy.conf ||
+    require_disabled sentinel-ha-proxy "Add the section of $PWD/proxy.conf to $etc/proxy.conf yourself, with another port"
+  require_ports sentinel-ha-proxy proxy.conf
+  put sentinel-ha $etc ca.crt proxy.conf
   systemctl enable --quiet sentinel-ha-proxy
-  systemctl start sentinel-ha-proxy || fail "sentinel-ha-proxy did not start: see 'journalctl -u sentinel-ha-proxy', and then run this again"
+  systemctl restart sentinel-ha-proxy || fail "sentinel-ha-proxy did not start: see 'journalctl -u sentinel-ha-proxy', and then run this again"
 }
 
 conf=/etc/$server/$server.conf server_unit=$server-server
