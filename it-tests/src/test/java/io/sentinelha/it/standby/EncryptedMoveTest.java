@@ -63,10 +63,6 @@ final class EncryptedMoveTest {
                 old.certificateFile(),
                 old.keyFile()));
     String link = "--source " + SOURCE + PROFILE;
-    // The source runs in the group's network, so the link gets its user's login before it exists.
-    Files.writeString(
-        Files.createDirectories(directory.resolve("group/secrets")).resolve("source-password"),
-        "password-of-the-link");
     InitializedGroup group = resources.add(InitializedGroup.start(directory, link.split(" ")));
     startSource(group, old);
     assertThat(atSource(group, old, "SET counter 100")).isEqualTo("OK");

@@ -266,7 +266,7 @@ public record ProxyCoordinator(EngineContext ctx, MonitoredMaster master) {
         master.proxies.target.map(
             to -> new ProxyState.Target(to.epoch(), ctx.announced(to.address()))),
         hold != 0 && hold == master.proxies.resumedHold && epoch == master.configEpoch.value(),
-        master.stock.memory().proxy());
+        master.announcedProxy());
   }
 
   private void announce(EventName event, Status proxy) {

@@ -709,4 +709,9 @@ public final class MonitoredMaster extends Schedulable {
     }
     return view;
   }
+
+  /** The proxy that applications get in place of the master, if any. */
+  public Optional<Endpoint> announcedProxy() {
+    return stock.memory().proxy();
+  }
 }
