@@ -33,9 +33,13 @@ it only for a new release, and only if it sees the cluster, where it will find t
 {{ if regexMatch "(?im)^ *(aclfile|masteruser|user +(replication|supervisor|peer|proxy)|(sentinel +)?(sentinel|auth)-user) " $lines }}true{{ end }}
 {{- end }}
 
+{{- define "ha.loginsSecret" -}}
+{{ include "ha.name" . }}-logins
+{{- end }}
+
 {{/*
 Takes a list: the root, and "app" or "monitor". Whether the chart creates that user. It does so only
-in the Secret that it generates, and only if the values define no user of that name.
+if it generates the service users' passwords too, and only if the values define no user of that name.
 */}}
 {{- define "ha.hasOwnUser" -}}
 {{- $root := first . -}}
@@ -74,7 +78,7 @@ PASSWORD_{{ regexReplaceAll "\\W" . "_" | upper }}_{{ sha256sum . | trunc 4 | up
 {{- end }}
 {{- range get (dict "redis" (list "app" "monitor") "sentinel" (list "app")) (last .) | default list }}
 {{- if include "ha.hasOwnUser" (list $root .) }}
-- { name: {{ upper . }}_PASSWORD, valueFrom: { secretKeyRef: { name: {{ quote $secret }}, key: {{ . }} } } }
+- { name: {{ upper . }}_PASSWORD, valueFrom: { secretKeyRef: { name: {{ include "ha.loginsSecret" $root | quote }}, key: {{ . }} } } }
 {{- end }}
 {{- end }}
 {{- if and (eq (last .) "proxy") (include "ha.hasLink" $root) }}

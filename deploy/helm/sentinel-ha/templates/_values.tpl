@@ -155,15 +155,22 @@ place serves the supervisors' password for each other, with which a client could
 {{- end }}
 {{- end }}
 
-{{/* The level. Without the value, a release keeps the one that its ConfigMap records, and a new one gets the safest that fits. */}}
+{{/*
+The level. Without the value, a release keeps the one in its files, and a reinstall the one that was
+recorded beside its volumes. A new release gets the safest that fits.
+*/}}
 {{- define "ha.level" -}}
 {{- if not (hasKey .Values "level") -}}
 {{- $level := .Values.writeSafety | default "" -}}
 {{- if not $level -}}
 {{- with lookup "v1" "ConfigMap" .Release.Namespace (include "ha.configMap" .) -}}
-{{- $level = dig "metadata" "annotations" "sentinelha.io/write-safety" "guarded" . -}}
+{{- $level = ternary "guarded" "lossless" (eq (dig "data" "server" "guarded" .) "guarded") -}}
+{{- if contains "sync-reads yes" (dig "data" "redis.conf" "" .) }}{{ $level = "linearizable" }}{{ end -}}
 {{- else -}}
 {{- $level = ternary "lossless" "guarded" (empty (include "ha.whyGuarded" .)) -}}
+{{- if lookup "v1" "PersistentVolumeClaim" .Release.Namespace (printf "data-%s-redis-0" (include "ha.name" .)) -}}
+{{- $level = dig "data" "write-safety" "guarded" (lookup "v1" "ConfigMap" .Release.Namespace (printf "%s-level" (include "ha.name" .))) -}}
+{{- end -}}
 {{- end -}}
 {{- end -}}
 {{- $_ := set .Values "level" $level -}}
@@ -234,8 +241,8 @@ imagePullPolicy: {{ .Values.image.pullPolicy }}
 {{- if regexMatch "bitnami[a-z]*/(redis|valkey)-sentinel$" .Values.sentinel.image.repository -}}
 {{- fail "sentinel.image is Bitnami's Sentinel, which cannot run this chart's supervisors: name the image of Sentinel HA, and remove the tag" -}}
 {{- end -}}
-{{- if regexMatch "^v?(0[.][12]|1[.][0-4])[.][0-9]+$" $tag -}}
-{{- fail (printf "sentinel.image.tag is %s, but this chart needs 1.5.0 or later: remove the tag, or raise it" $tag) -}}
+{{- if and (regexMatch "^v?(0[.][12]|1[.][0-5])[.][0-9]+$" $tag) (ne $tag .Chart.AppVersion) -}}
+{{- fail (printf "sentinel.image.tag is %s, but this chart needs %s or later: remove the tag, or raise it" $tag .Chart.AppVersion) -}}
 {{- end -}}
 image: "{{ include "ha.repository" (list . .Values.sentinel.image.repository) }}:{{ $tag }}{{ with .Values.sentinel.image.digest }}@{{ . }}{{ end }}"
 imagePullPolicy: {{ .Values.sentinel.image.pullPolicy }}

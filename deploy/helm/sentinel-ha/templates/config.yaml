@@ -20,7 +20,7 @@
 # For jobs, which have no ConfigMap of their revision.
 apiVersion: v1
 kind: ConfigMap
-{{ include "ha.metadata" (dict "root" . "name" (include "ha.configMap" .) "annotations" (dict "sentinelha.io/maxmemory-percent" (include "ha.maxmemoryPercent" .) "sentinelha.io/min-replicas" (include "ha.autoMinReplicas" .) "sentinelha.io/write-safety" (include "ha.level" .))) }}
+{{ include "ha.metadata" (dict "root" . "name" (include "ha.configMap" .) "annotations" (dict "sentinelha.io/maxmemory-percent" (include "ha.maxmemoryPercent" .) "sentinelha.io/min-replicas" (include "ha.autoMinReplicas" .))) }}
 data: {{- toYaml $files | nindent 2 }}
   {{- if include "ha.isShared" . }}
   join.conf: | {{- include "ha.joinConf" . | nindent 4 }}
@@ -38,6 +38,15 @@ data:
     {{ .Values.replica.replicaCount }}
   supervisors: |
     {{ include "ha.supervisors" . }}
+{{- if and (include "ha.hasData" .) (include "ha.seesCluster" .) }}
+---
+# It outlives the release, as the volumes do.
+apiVersion: v1
+kind: ConfigMap
+{{ include "ha.metadata" (dict "root" . "name" (printf "%s-level" $name) "annotations" (dict "helm.sh/resource-policy" "keep")) }}
+data:
+  write-safety: {{ include "ha.level" . }}
+{{- end }}
 {{- $revisions := dict }}
 {{- range $revision, $component := omit $mounted $name }}
 {{- with (lookup "v1" "ConfigMap" $.Release.Namespace $revision).data }}{{ $_ := set $revisions $revision (toYaml .) }}{{ end }}

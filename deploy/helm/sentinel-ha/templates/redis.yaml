@@ -53,7 +53,7 @@
           env:
             {{- if include "ha.hasOwnUser" (list . "monitor") }}
             - { name: REDIS_USER, value: monitor }
-            - { name: REDIS_PASSWORD, valueFrom: { secretKeyRef: { name: {{ include "ha.usersSecret" . | quote }}, key: monitor } } }
+            - { name: REDIS_PASSWORD, valueFrom: { secretKeyRef: { name: {{ include "ha.loginsSecret" . | quote }}, key: monitor } } }
             {{- else }}
             {{- include "ha.passwordVariable" (list . "REDIS_PASSWORD") | nindent 12 }}
             {{- end }}

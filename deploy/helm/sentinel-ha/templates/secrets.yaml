@@ -26,7 +26,17 @@ apiVersion: v1
 kind: Secret
 {{ include "ha.metadata" (dict "root" . "name" (include "ha.usersSecret" .) "annotations" $keep) }}
 data:
-  {{- range list "replication" "supervisor" "peer" "proxy" "app" "monitor" }}
+  {{- range list "replication" "supervisor" "peer" "proxy" }}
+  {{ . }}: {{ get $existing . | default (randAlphaNum 48 | b64enc) }}
+  {{- end }}
+{{- /* A Secret of their own, because a rollback would remove keys that the earlier chart lacks. */}}
+{{- $existing = (lookup "v1" "Secret" .Release.Namespace (include "ha.loginsSecret" .)).data | default dict }}
+---
+apiVersion: v1
+kind: Secret
+{{ include "ha.metadata" (dict "root" . "name" (include "ha.loginsSecret" .) "annotations" $keep) }}
+data:
+  {{- range list "app" "monitor" }}
   {{ . }}: {{ get $existing . | default (randAlphaNum 48 | b64enc) }}
   {{- end }}
 {{- end }}

@@ -18,6 +18,8 @@ final class ProxyOffer {
   private final long startedAt = System.currentTimeMillis();
 
   private String ownHost = "";
+  private String ownName = "";
+  private boolean usesNames;
   private long servedAt;
 
   /** Whether its ports are open. */
@@ -34,8 +36,22 @@ final class ProxyOffer {
    */
   void onServing(HostPort master, String localHost, long now) {
     servedAt = now;
+    usesNames = isName(master.host());
     if (!localHost.isEmpty() && isLoopback(localHost) == isLoopback(master.host())) {
       ownHost = localHost;
+    }
+  }
+
+  /**
+   * A supervisor on this machine shows its host name, which the certificate has in place of an
+   * address.
+   */
+  void onSupervisorConnected(HostPort supervisor, InetAddress remote, String localHost) {
+    boolean isLocal =
+        remote.isLoopbackAddress()
+            || remote.equals(NetUtil.createInetAddressFromIpAddressString(localHost));
+    if (isLocal && ownName.isEmpty() && isName(supervisor.host())) {
+      ownName = supervisor.host();
     }
   }
 
@@ -64,7 +80,14 @@ final class ProxyOffer {
         BindAddress.parse(List.of(config.bindOf(isTls).split(" +"))).stream()
             .map(BindAddress::host)
             .anyMatch(bound -> bound.matches("\\*|::\\*|[0.:]+") || bound.equals(ownHost));
-    return isBound ? ownHost : "";
+    if (!isBound) {
+      return "";
+    }
+    return usesNames && !ownName.isEmpty() ? ownName : ownHost;
+  }
+
+  private static boolean isName(String host) {
+    return NetUtil.createInetAddressFromIpAddressString(host) == null && !isLoopback(host);
   }
 
   private static boolean isLoopback(String host) {

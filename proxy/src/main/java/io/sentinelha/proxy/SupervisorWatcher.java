@@ -82,6 +82,9 @@ final class SupervisorWatcher implements AdminConnection.Listener {
 
   @Override
   public void onOpened(InetSocketAddress remote) {
+    if (connection != null) {
+      service.offer.onSupervisorConnected(address, remote.getAddress(), connection.localHost());
+    }
     List<String> hello = new ArrayList<>(List.of("HELLO", "3"));
     hello.addAll(service.section.supervisorLogin());
     registers = true;

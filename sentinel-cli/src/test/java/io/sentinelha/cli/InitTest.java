@@ -148,6 +148,7 @@ final class InitTest {
     TestResources.copy("released/init-1.4.0", group);
 
     assertThat(succeed("--master-host a.test" + GUARDED)).contains("c.test/install.sh");
+    assertThat(succeed("--master-host a.test" + GUARDED)).contains("c.test/install.sh");
     assertThat(read("b.test/proxy.conf"))
         .containsOnlyOnce("wait-replicas")
         .contains("wait-replicas -1");

@@ -129,13 +129,30 @@ final class ChartUpgradeTest {
     assertThat(sentinelConf("{}")).contains("write-safety mymaster " + level);
   }
 
-  @Test
-  void aReleaseThatHasRecordedNoLevelStaysGuarded() throws IOException {
+  @ParameterizedTest
+  @CsvSource({"'', guarded", "server: guarded, guarded", "server: lossless, lossless"})
+  void aReleaseOfAnEarlierChartKeepsItsLevel(String data, String level) throws IOException {
     cluster.add(
-        Manifest.parse("{apiVersion: v1, kind: ConfigMap, metadata: {name: cache}, data: {}}"));
+        Manifest.parse(
+            "{apiVersion: v1, kind: ConfigMap, metadata: {name: cache}, data: {%s}}"
+                .formatted(data)));
 
+    assertThat(sentinelConf("{}")).contains("write-safety mymaster " + level);
+    assertThat(cluster.notes()).contains(level + ".");
+  }
+
+  @Test
+  void aReinstallKeepsTheLevelOfItsVolumes() throws IOException {
+    String record = cluster.render("{}").get("ConfigMap", "cache-level").toString();
+    cluster.add(
+        Manifest.parse(
+            "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data-cache-redis-0}}"));
     assertThat(sentinelConf("{}")).contains("write-safety mymaster guarded");
-    assertThat(cluster.notes()).contains("A crash can lose the last writes");
+
+    cluster.add(Manifest.parse(record));
+
+    assertThat(record).contains("keep");
+    assertThat(sentinelConf("{}")).contains("write-safety mymaster lossless");
   }
 
   private String sentinelConf(String values) throws IOException {
@@ -153,7 +170,7 @@ final class ChartUpgradeTest {
     assertThat(manifest.filesOf(manifest.dataPod()).get("redis-pod.conf"))
         .contains("${APP_PASSWORD}\" " + StandardUser.APP.rulesOnDataNodes(false) + "\n")
         .contains("${MONITOR_PASSWORD}\" " + StandardUser.MONITOR.rulesOnDataNodes(false) + "\n");
-    assertThat(manifest.get("Secret", "cache-service-users").path("data").propertyNames())
+    assertThat(manifest.get("Secret", "cache-logins").path("data").propertyNames())
         .contains("app", "monitor");
     assertThat(manifest.dataPod().toString())
         .contains("REDIS_USER", "APP_PASSWORD", "MONITOR_PASSWORD");

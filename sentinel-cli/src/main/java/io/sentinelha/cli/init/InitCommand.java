@@ -181,6 +181,10 @@ public final class InitCommand implements Callable<Integer> {
             .toList();
     List<String> warnings = new ArrayList<>();
     if (!isDryRun) {
+      // First, so that the same command can be repeated after a failure.
+      if (changesLevel && masterHost.isEmpty()) {
+        levelChange.applyToGroup(spec.commandLine().getErr());
+      }
       GroupWriter writer = new GroupWriter(plan, directory, output::progress);
       if (saved.isEmpty()) {
         writer.createSecrets(options.hasDefaultUser());
@@ -197,9 +201,6 @@ public final class InitCommand implements Callable<Integer> {
       proxyMachines.write(proxyHosts, output::progress);
       if (changesLevel) {
         levelChange.updateMachines();
-        if (masterHost.isEmpty()) {
-          levelChange.applyToGroup(spec.commandLine().getErr());
-        }
       }
       linkOptions.addUser(plan, directory, output::progress).ifPresent(warnings::add);
       if (!link.isEmpty() || !missing.isEmpty()) {

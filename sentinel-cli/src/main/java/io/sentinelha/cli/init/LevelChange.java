@@ -61,7 +61,9 @@ record LevelChange(GroupPlan plan, GroupDirectory directory) {
     }
   }
 
-  /** Whether a proxy's file has a number of its own, which would override the level. */
+  /**
+   * Whether a proxy's file has, or once had, a number of its own, which would override the level.
+   */
   boolean hasFixedProxies() throws IOException {
     for (Host host : plan.hosts()) {
       if (isFixed(directory.machine(host).resolve(MachineFiles.PROXY_CONFIG))) {
@@ -73,7 +75,7 @@ record LevelChange(GroupPlan plan, GroupDirectory directory) {
 
   private static boolean isFixed(Path file) throws IOException {
     return Files.exists(file)
-        && BoundedFiles.text(file).lines().anyMatch(line -> line.matches("wait-replicas \\d+"));
+        && BoundedFiles.text(file).lines().anyMatch(line -> line.startsWith("wait-replicas "));
   }
 
   /** What changes the running group, without {@code sentinel}. */
@@ -98,7 +100,7 @@ record LevelChange(GroupPlan plan, GroupDirectory directory) {
       } catch (CommandFailedException e) {
         throw new CommandFailedException(
             e.status(),
-            "%s\n%s has the new level, but the running group may not. Run this again, or add --master-host to get the commands instead"
+            "%s\n%s still has the former level. Run this again, or add --master-host to get the commands instead"
                 .formatted(e.text(), directory.root()));
       }
     }

@@ -172,7 +172,7 @@ record MachineFiles(GroupPlan plan, GroupDirectory directory, Host host, Host ma
   }
 
   private List<String> proxy() throws IOException {
-    List<String> lines = new ArrayList<>(List.of("bind * -::*"));
+    List<String> lines = new ArrayList<>(List.of("bind * -::*", "announce-ip " + host));
     lines.addAll(tls(OWN_DIRECTORY));
     lines.addAll(List.of("metrics-port 9122", "metrics-bind " + plan.metricsBind()));
     if (plan.plainProxy()) {

@@ -10,6 +10,7 @@ import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.acl.Acl;
 import io.sentinelha.resp.server.Command;
+import io.sentinelha.resp.server.CommandCall;
 import io.sentinelha.resp.server.ServerClient;
 import io.sentinelha.resp.server.loop.Transport;
 import java.util.List;
@@ -59,10 +60,14 @@ record OutsiderGuard(Supplier<SupervisorView> view, Acl acl) {
           "client|unblock");
 
   /** Throws if this client may not run the command. */
-  void check(ServerClient client, Command command) {
+  void check(CommandCall call) {
+    ServerClient client = call.client();
+    Command command = call.command();
     boolean changes =
         command.fullName().startsWith("sentinel|")
-            ? !ApplicationView.LOOKUPS.contains(command.name()) && !OPEN.contains(command.name())
+            ? !ApplicationView.LOOKUPS.contains(command.name())
+                && !OPEN.contains(command.name())
+                && !isStatusQuery(call)
             : CHANGING.contains(command.fullName());
     if (changes
         && acl.isOpen()
@@ -73,6 +78,11 @@ record OutsiderGuard(Supplier<SupervisorView> view, Acl acl) {
               + " machines may change anything. Run this on one of those, give the supervisors a"
               + " requirepass, or set protected-mode no if the network is trusted");
     }
+  }
+
+  private static boolean isStatusQuery(CommandCall call) {
+    return Set.of("cluster", "standby").contains(call.command().name())
+        && call.args().is(2, "status");
   }
 
   private boolean isOutsider(Transport connection) {

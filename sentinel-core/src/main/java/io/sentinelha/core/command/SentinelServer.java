@@ -54,7 +54,7 @@ public final class SentinelServer extends CommandServer {
           if (isStuckAt(call.command())) {
             throw STUCK;
           }
-          outsiders.ifPresent(guard -> guard.check(call.client(), call.command()));
+          outsiders.ifPresent(guard -> guard.check(call));
           super.handle(call);
         }
 

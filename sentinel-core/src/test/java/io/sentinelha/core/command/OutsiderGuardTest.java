@@ -49,6 +49,8 @@ final class OutsiderGuardTest {
   void anOutsiderLooksTheMasterUp() {
     assertThat(supervisor.connectFrom(OUTSIDER).send("SENTINEL GET-MASTER-ADDR-BY-NAME p").take())
         .contains("10.0.0.1 6379");
+    assertThat(supervisor.connectFrom(OUTSIDER).send("SENTINEL CLUSTER STATUS").take())
+        .doesNotContain("NOPERM");
   }
 
   @ParameterizedTest

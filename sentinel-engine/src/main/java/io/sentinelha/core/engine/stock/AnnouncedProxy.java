@@ -46,7 +46,7 @@ record AnnouncedProxy(EngineContext ctx, MonitoredMaster master) {
             .filter(Objects::nonNull)
             .flatMap(said -> said.offer().stream())
             .min(OLDEST_FIRST)
-            .map(offer -> named(offer.address()))
+            .map(Offer::address)
             .filter(_ -> Fencing.hasStockServers(master));
     if (oldest.isEmpty()) {
       return last.or(
@@ -57,14 +57,5 @@ record AnnouncedProxy(EngineContext ctx, MonitoredMaster master) {
     }
     return last.filter(_ -> !ctx.isDue(proxies.firstOfferAt + ProxyCoordinator.EXPIRY_MILLIS))
         .or(() -> oldest);
-  }
-
-  /** A proxy on a server's machine gets that server's name, which the certificate has. */
-  private Endpoint named(Endpoint proxy) {
-    return master.nodes().stream()
-        .filter(node -> ctx.names.resolve(node.address).host().equals(proxy.host()))
-        .map(node -> new Endpoint(ctx.announced(node.address).host(), proxy.port()))
-        .findFirst()
-        .orElse(proxy);
   }
 }
