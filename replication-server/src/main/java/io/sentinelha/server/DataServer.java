@@ -201,6 +201,7 @@ public final class DataServer implements AutoCloseable {
 
   private static boolean open(Persistence persistence) throws ServerConfigException {
     try {
+      persistence.claimFiles();
       return persistence.open();
     } catch (IOException e) {
       // The message of a subclass is only a file name, so show the exception type too.

@@ -18,9 +18,21 @@ final class DataFileClaims {
 
   private final PersistenceSettings settings;
   private final Map<Path, FileChannel> held = new HashMap<>();
+  private boolean hasBegun;
 
   DataFileClaims(PersistenceSettings settings) {
     this.settings = settings;
+  }
+
+  /** Claims the files that the settings use now. Others are claimed when they are first written. */
+  void begin() throws IOException {
+    hasBegun = true;
+    if (!settings.save.points().isEmpty()) {
+      claimSnapshot();
+    }
+    if (settings.appendOnly.value()) {
+      claimAppendOnlyFile();
+    }
   }
 
   void claimSnapshot() throws IOException {
@@ -33,8 +45,9 @@ final class DataFileClaims {
   }
 
   private void claim(String name, Path file, String directive) throws IOException {
-    Path lock = settings.directory().resolve("." + name + ".lock");
-    if (held.containsKey(lock) || !Files.isWritable(settings.directory())) {
+    Path directory = Path.of(settings.dir.value());
+    Path lock = directory.resolve("." + name + ".lock");
+    if (!hasBegun || held.containsKey(lock) || !Files.isWritable(directory)) {
       return;
     }
     FileChannel channel =

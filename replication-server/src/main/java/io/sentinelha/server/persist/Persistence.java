@@ -114,13 +114,15 @@ public final class Persistence implements CommandFamily {
    * @return whether {@link #load} must follow; clients get LOADING until it completes
    */
   public boolean open() throws IOException {
-    if (!settings.save.points().isEmpty()) {
-      settings.claims.claimSnapshot();
-    }
-    if (settings.appendOnly.value()) {
-      settings.claims.claimAppendOnlyFile();
-    }
     return loader.open();
+  }
+
+  /**
+   * Fails if another server writes the same files, and keeps others from doing so. Call before
+   * {@link #open}.
+   */
+  public void claimFiles() throws IOException {
+    settings.claims.begin();
   }
 
   /** Starts loading in slices on the engine's thread. A failure stops the server. */

@@ -118,7 +118,8 @@ final class StockGapsTest {
     world.supervisors().forEach(SimulatedHost::restart);
     world.run(NOTICED_MILLIS);
 
-    assertThat(group.stock().inSync().contains(preferred.address)).isNotEqualTo(skipsMeanwhile);
+    assertThat(group.events().contains("+resync")).isEqualTo(skipsMeanwhile);
+    assertThat(group.stock().inSync()).hasSize(3);
   }
 
   private void cutPower() {
