@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
@@ -60,7 +61,7 @@ final class LosslessVerdictTest {
   @Test
   void eachMissingPartIsAFindingUntilItIsRepaired() throws Exception {
     assertThat(awaitFinding("lossless-no-wait")).contains("no proxy");
-    try (RunningProxy proxy = RunningProxy.start(group, LOGIN);
+    try (RunningProxy proxy = RunningProxy.start(group, options(0));
         RespClient client = proxy.connect();
         RespClient direct = group.connect(group.master())) {
       assertThat(awaitFinding("proxy-refused")).contains("WRONGPASS");
@@ -83,7 +84,7 @@ final class LosslessVerdictTest {
     assertThat(awaitFinding("lossless-no-wait")).contains("has wait-replicas 0");
     try (RespClient subscriber = proxy.connect()) {
       call(subscriber, "SUBSCRIBE", "news");
-      reload(proxy, 1);
+      reload(proxy, -1);
       awaitEnd("lossless-no-wait");
       assertThatIOException().isThrownBy(() -> call(subscriber, "PING"));
     }
@@ -116,11 +117,15 @@ final class LosslessVerdictTest {
 
   private void reload(RunningProxy proxy, int replicas) throws Exception {
     List<String> arguments = RunningProxy.arguments(group, proxy.port());
-    arguments.addAll(List.of(LOGIN));
-    arguments.addAll(
-        List.of(
-            "--wait-replicas", "" + replicas, "--wait-timeout", replicas > 2 ? "100" : "60000"));
+    arguments.addAll(List.of(options(replicas)));
     proxy.server().reload(ProxyConfig.of(arguments));
+  }
+
+  private static String[] options(int replicas) {
+    Stream<String> waiting =
+        Stream.of(
+            "--wait-replicas", "" + replicas, "--wait-timeout", replicas > 2 ? "100" : "60000");
+    return Stream.concat(Stream.of(LOGIN), waiting).toArray(String[]::new);
   }
 
   private static String write(RespClient client) throws IOException {

@@ -382,7 +382,7 @@ final class ChartScriptsTest {
   void theJoinJobPassesThePasswordOnStandardInput() throws IOException {
     assertThat(runInSharedGroup("join.sh first:6379 2"))
         .startsWith("monitor m first:6379 2 --settings - ")
-        .contains("\nauth-user \"\"\nauth-pass \"own\"\nquorum 2\n", "\nwrite-safety guarded\n");
+        .contains("\nauth-user \"\"\nauth-pass \"own\"\nquorum 2\n", "\nwrite-safety lossless\n");
   }
 
   @ParameterizedTest
