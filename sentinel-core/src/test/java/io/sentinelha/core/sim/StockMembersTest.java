@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Resets and removals in a lossless group of Redis servers, whose known nodes are its quorum. */
 final class StockMembersTest {
@@ -80,6 +82,22 @@ final class StockMembersTest {
     second.replicaOf(Optional.of(third.address));
     world.runUntil("it has lost the write", () -> !group.writes.missingOn(second).isEmpty(), 5_000);
     world.isolate(first);
+
+    assertWaitsAndRecovers();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3})
+  void suchAReplicaIsNoWitnessIfOnlyOneSupervisorReachesIt(int reaching) {
+    group.writeWithout(first, third);
+    List<SimulatedSupervisor> others =
+        world.supervisors().stream().filter(s -> s != world.supervisor(reaching)).toList();
+    others.forEach(supervisor -> world.network.cut(supervisor, second));
+    second.replicaOf(Optional.of(third.address));
+    world.runUntil("it has lost the write", () -> !group.writes.missingOn(second).isEmpty(), 5_000);
+    world.isolate(first);
+    world.scheduler.in(
+        5_000, () -> others.forEach(supervisor -> world.network.restore(supervisor, second)));
 
     assertWaitsAndRecovers();
   }

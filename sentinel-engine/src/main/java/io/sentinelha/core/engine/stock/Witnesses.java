@@ -45,10 +45,14 @@ record Witnesses(MonitoredMaster master) {
         .isPresent();
   }
 
-  /** A full sync starts a new backlog. The fence has since hidden which server was its source. */
-  private static boolean hasSyncedBeforeFence(DataNode node, LastInfo before) {
+  /**
+   * A full sync starts a new backlog. A fence has since hidden which server was its source, or that
+   * the source was a replica of the master.
+   */
+  private boolean hasSyncedBeforeFence(DataNode node, LastInfo before) {
     OptionalLong start = node.data().stats().backlogStart();
-    return node.isFenced()
+    return (node.isFenced()
+            || master.topology.upstream(node).filter(DataNode::isFenced).isPresent())
         && before.isLinked()
         && before.runId().equals(node.info().runId())
         && start.isPresent()
@@ -97,14 +101,20 @@ record Witnesses(MonitoredMaster master) {
     if (node.data().history().isEmpty()
         || node.info().isLoading()
         || node.witness.mayBeSetBack()
-        || (node.isFenced()
-            && new PeerMemories(master).all().anyMatch(peer -> isSetBack(node, peer)))
+        || doesPeerSuspect(node)
         || hasLostData(node)) {
       return Observation.LACKS_DATA;
     }
     return node.witness.hasCaughtUp() || isSaved(node)
         ? Observation.CAUGHT_UP
         : Observation.NOTHING;
+  }
+
+  /** A peer may only have missed the source of a full sync, so an own observation outranks it. */
+  private boolean doesPeerSuspect(DataNode node) {
+    return node.isFenced()
+        && !node.witness.hasCaughtUp()
+        && new PeerMemories(master).all().anyMatch(peer -> isSetBack(node, peer));
   }
 
   private static boolean isSetBack(DataNode node, StockMemory memory) {
