@@ -293,8 +293,8 @@ final class SecuredMaintenanceTest {
 
     assertThat(RespClient.text(call(next, Service.REDIS, "SET", "key", "1"))).isEqualTo("OK");
     assertThat(hook(former, "start", "--config=/etc/redis/redis.conf"))
-        .endsWith("replicaof " + next.address() + " 6379");
-    former.start(Service.REDIS);
+        .endsWith("replicaof 127.0.0.1 0");
+    former.startRedisWithHook();
     group.awaitFormed();
   }
 
