@@ -23,7 +23,8 @@ final class LinkUser {
   private static final String ON_SERVERS =
       "+ping +info +replconf +psync +config|get +command +script|load +client|unblock";
   private static final String ON_SENTINELS =
-      "+ping +sentinel|master +sentinel|replicas +sentinel|get-master-addr-by-name";
+      "+ping +sentinel|master +sentinel|replicas +sentinel|get-master-addr-by-name"
+          + " +sentinel|ckquorum";
 
   private final String name;
   private final String password;
