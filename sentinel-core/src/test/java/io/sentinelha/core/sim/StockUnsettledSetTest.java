@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.Removal;
+import io.sentinelha.core.engine.WriteSafety;
+import io.sentinelha.quorum.stock.ReplicaSetRecord;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 /** Changes of the replica set whose last step cannot be taken. */
@@ -67,5 +70,26 @@ final class StockUnsettledSetTest {
 
     // Each supervisor learns of the refusal as a leader.
     assertThat(group.events()).filteredOn("+elected-leader"::equals).hasSizeBetween(1, 3);
+  }
+
+  @Test
+  void theFirstSetCountsOnAHigherKOnlyOnceItIsSettled() {
+    SimulationRun world =
+        SimulationRun.of(7, 3, 2, LosslessGroup.SETTINGS.withWriteSafety(WriteSafety.GUARDED));
+    LosslessGroup group = new LosslessGroup(world);
+    world.servers().forEach(LosslessGroup::makeStock);
+    world.runUntil("all supervisors know the group", world::isDiscoveryComplete, 15_000);
+    List<String> settings = List.of("write-safety", "lossless", "min-replicas-to-write", "2");
+
+    for (SimulatedSupervisor supervisor : world.supervisors()) {
+      supervisor.ask(id -> new Event.Set(id, MASTER, settings), _ -> {});
+    }
+
+    Supplier<Optional<ReplicaSetRecord>> saved =
+        () -> world.supervisor(1).master(MASTER).stock().flatMap(s -> s.memory().replicaSet());
+    world.runUntil("a set is saved", () -> saved.get().isPresent(), 15_000);
+    assertThat(saved.get().orElseThrow().deciding().confirmations()).isEqualTo(1);
+    world.runUntil("it is settled", () -> saved.get().orElseThrow().isSettled(), 15_000);
+    assertThat(saved.get().orElseThrow().deciding().confirmations()).isEqualTo(2);
   }
 }

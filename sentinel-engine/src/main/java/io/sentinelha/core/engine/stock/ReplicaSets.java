@@ -32,8 +32,10 @@ record ReplicaSets(EngineContext ctx, MonitoredMaster master) {
   ServerSet forFailover() {
     PeerReports peers = new PeerReports(master);
     ServerSet known = known(peers.confirmations());
+    // Until a record is saved, nothing shows that k was not lower a moment ago.
+    ServerSet unsaved = peers.includePeerWithoutReplicaSet() ? known : known(1);
     ServerSet deciding =
-        here(ReplicaSetRecord.forFailover(peers.replicaSets(), master.voters(), known));
+        here(ReplicaSetRecord.forFailover(peers.replicaSets(), master.voters(), unsaved));
     ServerSet remaining =
         new ServerSet(
             deciding.members().stream().filter(name -> !isRemoved(name)).toList(),
