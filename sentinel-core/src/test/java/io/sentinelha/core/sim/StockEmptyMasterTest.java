@@ -42,6 +42,19 @@ final class StockEmptyMasterTest {
   }
 
   @Test
+  void aSupervisorThatHasNeverSeenTheMasterAsksItsPeersBeforeItSparesAReplica() {
+    flushWithoutOneReplica();
+    stopped.restart();
+    world.supervisor(1).restartOnNewDisk(List.of(group.server(2).address, stopped.address));
+    world.run(200);
+
+    world.supervisors().stream().skip(1).forEach(SimulatedHost::restart);
+
+    world.runUntil("the replica has a link", stopped::isLinked, 15_000);
+    assertThat(group.events()).doesNotContain("+slave-left-alone");
+  }
+
+  @Test
   void supervisorsWithoutStateKeepBothCopies() {
     flushWithoutOneReplica();
     world
