@@ -234,6 +234,41 @@ final class StockGapsTest {
   }
 
   @Test
+  void aSnapshotFromBeforeAnEmptyStartStillHasTheGap() {
+    preferred.isAppendOnly = false;
+    skipAWrite();
+    Dataset withGap = preferred.data().copy();
+    restartPreferred(StartupData.EMPTY);
+
+    preferred.kill();
+    preferred.replaceFile(withGap);
+    restartPreferred(StartupData.OLD);
+
+    assertThat(preferred.data().hasGap()).isFalse();
+    assertSuccessorIs(preferred);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void failedCallsOfClientsExplainNoErrorAfterTheSupervisorsRestart(boolean skipsMeanwhile) {
+    master.stats.moduleCommandFailed(false);
+    preferred.stats.moduleCommandFailed(false);
+    world.run(2 * NOTICED_MILLIS);
+
+    world.supervisors().forEach(SimulatedHost::kill);
+    if (skipsMeanwhile) {
+      preferred.stats.commandSkipped();
+    } else {
+      StockErrorFaults.failEverywhere(master);
+    }
+    world.supervisors().forEach(SimulatedHost::restart);
+    world.run(NOTICED_MILLIS);
+
+    assertThat(group.events().contains("+resync")).isEqualTo(skipsMeanwhile);
+    assertThat(group.stock().inSync()).hasSize(3);
+  }
+
+  @Test
   void aReplicaWithErrorsOfUnknownAgeGetsOneFullSync() {
     world.supervisors().forEach(SimulatedHost::kill);
     preferred.kill();

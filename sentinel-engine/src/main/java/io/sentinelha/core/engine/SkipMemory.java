@@ -28,7 +28,7 @@ public record SkipMemory(List<String> harmless, List<Errors> servers) {
   private static final String ERRORS = "errors=";
   private static final Pattern NAME = Pattern.compile("[\\w.@-]{1,80}");
   private static final Pattern RECORD =
-      Pattern.compile("([^,]+),(\\p{Alnum}{1,40}),(\\d{1,18}),(\\d{1,18})(?:,(.+))?");
+      Pattern.compile("([^,]+),(\\p{Alnum}{1,40}),(-?\\d{1,18}),(\\d{1,18})(?:,(.+))?");
   private static final int MAX_HARMLESS = 128;
 
   /**

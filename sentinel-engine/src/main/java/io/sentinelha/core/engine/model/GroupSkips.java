@@ -17,6 +17,9 @@ import java.util.stream.Stream;
  */
 public record GroupSkips(MonitoredMaster master) {
 
+  /** The end of a gap until the next process has a position. It is beyond any real offset. */
+  private static final long BEFORE_SYNC = 1L << 59;
+
   /** Follows each INFO reply. */
   public void reported(DataNode node, LastInfo before) {
     Optional<Errors> saved = memory().of(node.address);
@@ -38,15 +41,22 @@ public record GroupSkips(MonitoredMaster master) {
     master.nodes().forEach(this::chooseInfo);
   }
 
-  /** A full sync ends a gap in memory, but the file with that gap stays until it is replaced. */
-  private static void followFile(DataNode node, LastInfo before, Errors saved) {
+  /**
+   * A full sync or an empty start ends a gap in memory, but a file with that gap may be loaded
+   * until it is replaced.
+   */
+  private void followFile(DataNode node, LastInfo before, Errors saved) {
     if (before.runId().isEmpty()) {
       node.skips.restoreGapEnd(saved.gapEnd());
     }
-    if (!isOf(saved, node) && hasLoadedOlderFile(node, saved)) {
+    if (!isOf(saved, node) && memory().showGap(saved)) {
+      node.skips.restoreGapEnd(BEFORE_SYNC);
+    } else if (!isOf(saved, node) && hasLoadedOlderFile(node, saved)) {
       node.skips.inheritGap(false);
     } else if (isOf(saved, node) && node.file.isRewritten()) {
       node.skips.restoreGapEnd(0);
+    } else if (node.skips.gapEnd() == BEFORE_SYNC && node.info().isLinked()) {
+      node.skips.restoreGapEnd(node.info().offset() + 1);
     }
   }
 
@@ -161,11 +171,12 @@ public record GroupSkips(MonitoredMaster master) {
   private Optional<Errors> errorsOf(DataNode node, boolean hasReported) {
     Optional<Errors> saved = memory().of(node.address);
     SkipCounter skips = node.skips;
-    boolean isNeeded = saved.isPresent() || skips.settled() > 0 || !skips.causes().isEmpty();
+    // The failed calls of a master's clients are not worth a save each.
+    long settled = node.info().isReplica() ? skips.settled() : Math.max(0, skips.settled());
+    boolean isNeeded = saved.isPresent() || settled != 0 || !skips.causes().isEmpty();
     return hasReported && isNeeded && StockText.fits(node.info().runId())
         ? Optional.of(
-            new Errors(
-                node.address, node.info().runId(), skips.settled(), skips.gapEnd(), skips.causes()))
+            new Errors(node.address, node.info().runId(), settled, skips.gapEnd(), skips.causes()))
         : saved;
   }
 

@@ -23,14 +23,14 @@ public final class SkipCounter {
   /** The same if a full sync may have followed while this supervisor was not looking. */
   private static final String DOUBT = "doubt";
 
-  private static final long NONE_INHERITED = -1;
+  private static final long NONE_INHERITED = Long.MIN_VALUE;
 
   private long count;
 
   /**
    * The errors that no module's failed call accounts for, when the data was last known to be
    * complete. Harmless errors leave this number as it is, so it still applies after a supervisor's
-   * restart.
+   * restart. Failed calls of clients make it negative.
    */
   private long settled;
 
@@ -164,7 +164,9 @@ public final class SkipCounter {
     if (isFirstReading) {
       inheritedWithoutCalls = OptionalLong.of(withoutCalls(count, now));
     }
-    if (unexplained > 0 && !(isFirstReading && withoutCalls(count, now) == settled)) {
+    if (isFirstReading
+        ? count > explained && withoutCalls(count, now) != settled
+        : unexplained > 0) {
       add(isFirstReading ? DOUBT : unknownCause());
     }
     explained = count;
@@ -175,7 +177,7 @@ public final class SkipCounter {
   }
 
   private static long withoutCalls(long errors, Map<String, Long> calls) {
-    return Math.max(0, errors - calls.values().stream().mapToLong(Long::longValue).sum());
+    return errors - calls.values().stream().mapToLong(Long::longValue).sum();
   }
 
   private String unknownCause() {
