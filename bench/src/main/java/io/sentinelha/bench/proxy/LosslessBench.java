@@ -4,6 +4,7 @@ import static io.sentinelha.bench.support.Report.printf;
 
 import io.sentinelha.bench.proxy.ConfirmedLoad.Result;
 import io.sentinelha.bench.proxy.ConfirmedLoad.Shape;
+import io.sentinelha.bench.proxy.ConfirmedLoad.Write;
 import io.sentinelha.bench.support.Certificates;
 import io.sentinelha.bench.support.PeerProgram;
 import io.sentinelha.bench.support.PositiveIntConverter;
@@ -39,14 +40,23 @@ import picocli.CommandLine.Option;
 public final class LosslessBench implements Callable<Integer> {
   private static final Shape ONE = new Shape(1, 1, 0);
   private static final Shape MANY = new Shape(50, 1, 0);
+  private static final Shape CROWD = new Shape(500, 1, 0);
   private static final String FSYNC = "appendonly yes\nappendfsync always";
 
   enum Servers {
     /** With {@code appendfsync always}, as {@code init} and the chart set them up. */
-    FSYNC(ONE, MANY, new Shape(50, 16, 0), new Shape(50, 1, 9)),
-    NO_FILES(ONE, MANY),
-    /** Like FSYNC, with TLS on every connection. */
-    TLS(ONE, MANY),
+    FSYNC(ONE, MANY, CROWD),
+    NO_FILES(ONE, MANY, CROWD),
+    /** Like FSYNC, with TLS on every connection, and with what applications send. */
+    TLS(
+        ONE,
+        MANY,
+        new Shape(50, Write.MULTI),
+        new Shape(50, Write.SCRIPT),
+        new Shape(50, Write.XADD),
+        new Shape(50, Write.SET_8K),
+        new Shape(50, 16, 0),
+        new Shape(50, 1, 9)),
     /** Like FSYNC, with Valkey. */
     VALKEY(ONE, MANY);
 
@@ -59,8 +69,6 @@ public final class LosslessBench implements Callable<Integer> {
   }
 
   private record Route(String name, ServerProcess entry, boolean sendsWait) {}
-
-  private record Round(Result result, double cpuMicros) {}
 
   @Option(names = "--servers", split = ",", description = "fsync, no_files, tls or valkey.")
   private List<Servers> kinds = List.of(Servers.values());
@@ -75,7 +83,7 @@ public final class LosslessBench implements Callable<Integer> {
   private double seconds = 1;
 
   @Option(names = "--warm-up", description = "Seconds of load on each JVM before the first round.")
-  private double warmUpSeconds = 10;
+  private double warmUpSeconds = 15;
 
   @Option(names = "--no-bundled", description = "Leave out the bundled servers.")
   private boolean omitsBundled;
@@ -174,41 +182,36 @@ public final class LosslessBench implements Callable<Integer> {
       throws IOException, InterruptedException {
     for (Route route : routes.subList(2, routes.size())) {
       for (Shape shape : kind.shapes) {
-        load.run(route.entry.port, shape, route.sendsWait, warmUpSeconds / kind.shapes.size());
+        load.run(route.entry, shape, route.sendsWait, warmUpSeconds / kind.shapes.size());
       }
     }
   }
 
-  private List<Series<Round>> measure(ConfirmedLoad load, List<Route> routes, Shape shape)
+  private List<Series<Result>> measure(ConfirmedLoad load, List<Route> routes, Shape shape)
       throws IOException, InterruptedException {
     return Rounds.backAndForth(
-        rounds,
-        routes,
-        (route, number) -> {
-          long cpuBefore = route.entry.cpuMillis();
-          Result result = load.run(route.entry.port, shape, route.sendsWait, seconds);
-          return new Round(result, 1e3 * (route.entry.cpuMillis() - cpuBefore) / result.requests());
-        });
+        rounds, routes, (route, number) -> load.run(route.entry, shape, route.sendsWait, seconds));
   }
 
-  private void print(Servers kind, Shape shape, List<Route> routes, List<Series<Round>> all) {
+  private void print(Servers kind, Shape shape, List<Route> routes, List<Series<Result>> all) {
     printf(
-        "%s, %d clients, pipeline %d, %d reads for each write%n",
+        "%s, %s, %d clients, pipeline %d, %d reads for each write%n",
         kind.name().toLowerCase(Locale.ROOT),
+        shape.write(),
         shape.clients(),
         shape.pipeline(),
         shape.readsPerWrite());
     printf("  %-20s requests/s  of rival | median ms  p99 ms  CPU us%n", "");
     for (int i = 0; i < routes.size(); i++) {
-      Series<Round> series = all.get(i);
+      Series<Result> series = all.get(i);
       printf(
           "  %-20s %10.0f %9.2f | %9.2f %7.2f %7.1f%n",
           routes.get(i).name,
-          series.median(round -> round.result.rate()),
-          series.medianRatioTo(all.get(0), round -> round.result.rate()),
-          series.median(round -> round.result.median()),
-          series.median(round -> round.result.p99()),
-          series.median(Round::cpuMicros));
+          series.median(Result::rate),
+          series.medianRatioTo(all.get(0), Result::rate),
+          series.median(Result::median),
+          series.median(Result::p99),
+          series.median(Result::cpuMicros));
     }
     printf("%n");
   }
