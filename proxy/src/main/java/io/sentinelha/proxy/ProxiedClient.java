@@ -1,5 +1,7 @@
 package io.sentinelha.proxy;
 
+import static java.util.Objects.requireNonNull;
+
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -12,6 +14,7 @@ import io.sentinelha.proxy.routing.SessionRoute;
 import io.sentinelha.proxy.session.BufferBudget;
 import io.sentinelha.proxy.session.ProxySession;
 import io.sentinelha.proxy.session.SessionEffects;
+import io.sentinelha.proxy.session.SharedLogin;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Objects;
@@ -381,6 +384,16 @@ final class ProxiedClient extends ChannelInboundHandlerAdapter implements Sessio
     }
     server.write(data);
     flushLater();
+  }
+
+  @Override
+  public boolean mayShare(SharedLogin login) {
+    return requireNonNull(upstream.connection()).mayShare(login);
+  }
+
+  @Override
+  public void toShared(ByteBuf requests, int count) {
+    requireNonNull(upstream.connection()).writeShared(requests, count);
   }
 
   @Override

@@ -17,6 +17,8 @@ import io.sentinelha.proxy.session.LinkLoss;
 import io.sentinelha.proxy.session.ProxySession;
 import io.sentinelha.proxy.session.ServerInfo;
 import io.sentinelha.proxy.session.ServerInfo.Trait;
+import io.sentinelha.proxy.session.SharedLogin;
+import io.sentinelha.proxy.session.SharedStream;
 import io.sentinelha.resp.net.TcpListeners;
 import java.util.EnumSet;
 import java.util.Set;
@@ -24,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 
 /** One server connection of a client. Its events are ignored once the session has given it up. */
 @SuppressWarnings("FutureReturnValueIgnored") // Every failure ends in channelInactive.
-final class ServerConnection extends ChannelInboundHandlerAdapter implements Upstream.State {
+final class ServerConnection extends ChannelInboundHandlerAdapter
+    implements Upstream.State, SharedStream.Sender {
   private enum Stage {
     CONNECTING,
     OPEN,
@@ -43,6 +46,7 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Ups
   private final boolean scanOnly;
   private final long openedAt;
   private @Nullable Channel channel;
+  private @Nullable SharedConnection shared;
   private @Nullable Throwable failure;
   private Stage stage = Stage.CONNECTING;
   private boolean unflushed;
@@ -286,6 +290,38 @@ final class ServerConnection extends ChannelInboundHandlerAdapter implements Ups
     Channel open = requireNonNull(channel);
     open.write(data, open.voidPromise());
     unflushed = true;
+  }
+
+  boolean mayShare(SharedLogin login) {
+    shared = barrier == null ? null : group.shared.find(this, barrier, login);
+    return shared != null;
+  }
+
+  void writeShared(ByteBuf requests, int count) {
+    requireNonNull(shared).send(requests, count, this);
+  }
+
+  @Override
+  public void onSharedReplies(ByteBuf replies) {
+    if (isCurrent()) {
+      session.onSharedReplies(replies);
+      client.settle();
+    } else {
+      replies.release();
+    }
+  }
+
+  /** For the client, the connection that has carried its request is closed. */
+  @Override
+  public void onSharedLost() {
+    if (isCurrent()) {
+      requireNonNull(channel).close();
+    }
+  }
+
+  @Override
+  public boolean awaitsReplies() {
+    return isCurrent();
   }
 
   void unblock(long serverClientId) {

@@ -40,6 +40,7 @@ final class SessionGroup {
   final ReplicaBalancer balancer = new ReplicaBalancer();
   final MoveQueue moves = new MoveQueue(this);
   final SpareConnections spares = new SpareConnections(this);
+  final SharedConnections shared = new SharedConnections(this);
   final ReadTurns<ProxiedClient> turns = new ReadTurns<>(ProxiedClient::flushLater);
 
   private final Set<ProxiedClient> clients = new LinkedHashSet<>();
@@ -91,6 +92,7 @@ final class SessionGroup {
     List.copyOf(clients).forEach(ProxiedClient::abort);
     List.copyOf(barriers.values()).forEach(ReplicationBarrier::close);
     barriers.clear();
+    shared.close();
     spares.discardAll();
     moves.close();
   }
@@ -282,6 +284,7 @@ final class SessionGroup {
     long now = resources.nowMillis();
     barriers.values().removeIf(ReplicationBarrier::isClosed);
     barriers.values().forEach(barrier -> barrier.tick(now));
+    shared.tick(now);
     turns.tick(now);
     spares.tick(now);
     moves.tick(now);

@@ -56,6 +56,25 @@ final class RandomCommands {
         .toList();
   }
 
+  /** Mostly writes, on keys that no other client uses. WATCH would depend on a switch's moment. */
+  static List<String> drawFor(String client, Random random) {
+    boolean writes = random.nextInt(4) > 0;
+    List<String> commands =
+        draw(
+            random,
+            1 + random.nextInt(3),
+            t -> writes ? t.matches("(SET|INCR|DEL|APPEND|RPUSH|HSET|ZADD) .*") : isRepeatable(t));
+    return (writes && random.nextInt(4) == 0
+            ? Stream.of(List.of("MULTI"), commands, List.of("EXEC")).flatMap(List::stream)
+            : commands.stream())
+        .map(command -> command.replaceAll(" k(?=\\d)", " " + client + ":"))
+        .toList();
+  }
+
+  private static boolean isRepeatable(String template) {
+    return !template.matches("WATCH.*|BLPOP k 0.01|XREAD.*");
+  }
+
   private static String fill(String template, Random random) {
     String[] words = template.split(" ", -1);
     for (int i = 1; i < words.length; i++) {

@@ -42,6 +42,7 @@ public record ConfigReload(
           "timeout",
           "tcp-keepalive",
           "shutdown-timeout",
+          "share-writes",
           "wait-replicas",
           "wait-timeout");
   private static final Set<String> FIXED_TLS =

@@ -4,6 +4,7 @@ import io.sentinelha.proxy.link.SourceSection;
 import io.sentinelha.proxy.net.ServerDirectives;
 import io.sentinelha.proxy.routing.HostPort;
 import io.sentinelha.resp.OnExecFailure;
+import io.sentinelha.resp.config.BoolSetting;
 import io.sentinelha.resp.config.LongSetting;
 import io.sentinelha.resp.config.Setting;
 import io.sentinelha.resp.config.Settings;
@@ -36,6 +37,8 @@ public final class MasterSection {
   /** -1 while it is unset: the proxy then follows the group's write-safety. */
   public final LongSetting waitReplicas =
       settings.add(LongSetting.of("wait-replicas", -1, -1, 100));
+
+  public final BoolSetting sharesWrites = settings.add(new BoolSetting("share-writes", true));
 
   /** The port by which applications reach it, if that differs; otherwise 0. */
   public final LongSetting announcePort = port("announce-port", 0);

@@ -111,6 +111,14 @@ public final class ProxySession {
     dispatcher.advance();
   }
 
+  /** Takes over the replies to all requests of {@link SessionEffects#toShared}. */
+  public void onSharedReplies(ByteBuf replies) {
+    if (session.linkState instanceof ServerLink link) {
+      link.sharing.onAnswered();
+    }
+    onServerData(replies);
+  }
+
   public void onServerWritable(boolean writable) {
     if (session.linkState instanceof ServerLink link) {
       link.writable = writable;

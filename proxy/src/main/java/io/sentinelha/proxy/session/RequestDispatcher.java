@@ -141,8 +141,14 @@ final class RequestDispatcher {
       server.phase = Phase.LEAVING;
       return true;
     }
-    if (!server.writable || !hasRoom()) {
+    if (server.sharing.isAwaited() || !server.writable || !hasRoom()) {
       return false;
+    }
+    if (server.gate != null
+        && (kind == CommandKind.WRITE || kind == CommandKind.MULTI)
+        && stopAt == NEVER
+        && server.sharing.trySend(session)) {
+      return true;
     }
     if (kind == CommandKind.SCAN) {
       return sendScan(server);

@@ -1,5 +1,7 @@
 package io.sentinelha.proxy.session;
 
+import static java.util.Objects.requireNonNull;
+
 import io.netty.buffer.ByteBuf;
 import io.sentinelha.resp.ProtocolException;
 import java.util.List;
@@ -119,7 +121,7 @@ final class RequestLog {
    * if it contains a command that changes the session.
    */
   long endOfTransaction() {
-    RequestScanner ahead = new RequestScanner(window, commands);
+    RequestScanner ahead = lookAhead();
     long end = sent;
     try {
       do {
@@ -137,7 +139,7 @@ final class RequestLog {
 
   /** How many requests have arrived completely and expect a reply, up to a limit. */
   int countUnanswered(int limit) {
-    RequestScanner ahead = new RequestScanner(window, commands);
+    RequestScanner ahead = lookAhead();
     int count = Math.min(inFlight, limit);
     try {
       for (long end = sent; count < limit; ) {
@@ -152,6 +154,11 @@ final class RequestLog {
       return count; // No request follows a malformed one.
     }
     return count;
+  }
+
+  /** A scanner for the requests behind the next one. */
+  RequestScanner lookAhead() {
+    return new RequestScanner(window, commands);
   }
 
   /** The command of the first unsent request, in lower case. */
@@ -210,6 +217,17 @@ final class RequestLog {
     flush();
     send(kind);
     written = sent;
+  }
+
+  /** Like {@link #take}, for a few valid requests. The caller must release the result. */
+  ByteBuf takeAll() {
+    flush();
+    while (sent < window.end() && reserveSlot()) {
+      send(requireNonNull(next()));
+    }
+    ByteBuf requests = window.slice(written, sent);
+    written = sent;
+    return requests;
   }
 
   /** Sends all bytes without looking for requests in them. */

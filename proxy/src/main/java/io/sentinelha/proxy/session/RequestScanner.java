@@ -4,6 +4,7 @@ import io.sentinelha.resp.ProtocolException;
 import io.sentinelha.resp.lines.ConfigTokens;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Supplier;
 
 /**
@@ -29,6 +30,9 @@ final class RequestScanner {
   /** The arguments of the current array that are not yet scanned; 0 between requests. */
   private long argumentsLeft;
 
+  /** Of the current array; 0 for an inline request. */
+  private long argumentCount;
+
   private long nameAt = -1;
   private long nameLength;
   private long afterLine;
@@ -45,6 +49,7 @@ final class RequestScanner {
     start = offset;
     position = offset;
     argumentsLeft = 0;
+    argumentCount = 0;
     nameAt = -1;
     announcedBytes = 0;
   }
@@ -52,6 +57,21 @@ final class RequestScanner {
   /** The kind of the request that {@link #scan} has completed. */
   CommandKind kind() {
     return kind;
+  }
+
+  long argumentCount() {
+    return argumentCount;
+  }
+
+  /** The command of the completed array, in lower case; empty for an inline request. */
+  String name() {
+    return nameAt < 0 ? "" : window.text(nameAt, nameAt + nameLength).toLowerCase(Locale.ROOT);
+  }
+
+  /** Whether the completed array has an argument that begins so, from this position on. */
+  boolean hasOption(int first, String keyword) {
+    List<String> args = arguments(start, position, Integer.MAX_VALUE, keyword.length());
+    return args.subList(first, args.size()).stream().anyMatch(keyword::equalsIgnoreCase);
   }
 
   /** The least size of the incomplete request, according to the lengths in it. */
@@ -74,6 +94,7 @@ final class RequestScanner {
         return count == INCOMPLETE ? INCOMPLETE : afterLine;
       }
       argumentsLeft = count;
+      argumentCount = count;
       position = afterLine;
     }
     for (; argumentsLeft > 0; argumentsLeft--) {

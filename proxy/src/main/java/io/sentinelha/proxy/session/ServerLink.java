@@ -38,6 +38,8 @@ final class ServerLink implements LinkState {
   /** Sent one at a time and before any client request, because each may depend on the last. */
   final Deque<InternalCommand> internals = new ArrayDeque<>(1);
 
+  final WriteSharing sharing = new WriteSharing();
+
   boolean writable = true;
 
   Phase phase = Phase.RESTORING;
@@ -101,6 +103,7 @@ final class ServerLink implements LinkState {
 
   void userChanged() {
     clientId = NOT_ASKED;
+    sharing.userChanged();
   }
 
   boolean canUnblock() {

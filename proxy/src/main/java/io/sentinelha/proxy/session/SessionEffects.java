@@ -30,6 +30,12 @@ public interface SessionEffects {
   /** Takes over the buffer. */
   void toServer(ByteBuf data);
 
+  /** Whether {@link #toShared} can reach the present server now, with this login. */
+  boolean mayShare(SharedLogin login);
+
+  /** Takes over so many requests; see {@link ProxySession#onSharedReplies}. */
+  void toShared(ByteBuf requests, int count);
+
   /** Tries to open a server connection until {@link ProxySession#onConnected} can be called. */
   void connect();
 

@@ -20,6 +20,8 @@ final class SessionState {
   private static final String TRACKING = "tracking";
   private static final String FIELDSET = "himport";
   private static final String NAME = "setname";
+  private static final String INFO = "setinfo";
+  private static final String SELECT = "select";
   private static final String INVALIDATIONS = "__redis__:invalidate";
 
   /** The estimated heap cost of one remembered string, apart from its characters. */
@@ -43,6 +45,25 @@ final class SessionState {
 
   /** CLIENT CACHING, which applies to the next command or transaction only. */
   private @Nullable List<String> caching;
+
+  private @Nullable SharedLogin shared;
+  private long sharedAt = -1;
+
+  /** Null if a write could have another effect on a connection without this state. */
+  @Nullable SharedLogin sharedLogin() {
+    if (sharedAt != changes) {
+      sharedAt = changes;
+      boolean isPlain =
+          !isSubscribed()
+              && settings.keySet().stream()
+                  .allMatch(key -> key.equals(SELECT) || key.equals(NAME) || key.startsWith(INFO));
+      shared =
+          isPlain
+              ? new SharedLogin(credentials, resp3, settings.getOrDefault(SELECT, List.of()))
+              : null;
+    }
+    return shared;
+  }
 
   boolean isResp3() {
     return resp3;
@@ -141,7 +162,7 @@ final class SessionState {
       case FIELDSET -> changeFieldsets(args);
       case "caching" -> caching = args;
       case "readwrite" -> settings.remove("readonly");
-      case "setinfo", "capa" -> settings.put(name + " " + keyword(args, 2), args);
+      case INFO, "capa" -> settings.put(name + " " + keyword(args, 2), args);
       default -> settings.put(name, args);
     }
   }
@@ -200,7 +221,7 @@ final class SessionState {
   private void reset() {
     credentials = List.of();
     resp3 = false;
-    settings.keySet().removeIf(key -> !key.startsWith("setinfo")); // RESET keeps these.
+    settings.keySet().removeIf(key -> !key.startsWith(INFO)); // RESET keeps these.
     subscriptions.clear();
     subscriptionBytes = 0;
     keyObservers = 0;
@@ -219,7 +240,7 @@ final class SessionState {
     }
     settings.forEach((key, args) ->
         into.add(
-            key.equals("select") || key.startsWith(TRACKING) || key.startsWith(FIELDSET)
+            key.equals(SELECT) || key.startsWith(TRACKING) || key.startsWith(FIELDSET)
                 ? InternalCommand.required(args, 1)
                 : InternalCommand.optional(RequestEncoder.encode(args), 1)));
     subscriptions.forEach((command, names) -> {

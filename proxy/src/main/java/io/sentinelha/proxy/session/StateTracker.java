@@ -17,6 +17,7 @@ record StateTracker(SessionContext session, ScriptRegistry scripts) {
     }
     if (executed && kind.writes()) {
       session.unwaited.onWrite();
+      server.sharing.onWritten(kind);
     }
     switch (kind) {
       case EVAL, EVAL_RO, SCRIPT -> {

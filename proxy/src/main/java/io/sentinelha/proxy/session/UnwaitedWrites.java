@@ -14,6 +14,20 @@ final class UnwaitedWrites {
 
   private Fate fate = Fate.NONE;
 
+  /** Whether a shared connection has carried one of them. */
+  private boolean isShared;
+
+  private boolean usesWait;
+
+  /** Such a client keeps its own connection, which spares each WAIT a round trip. */
+  boolean usesWait() {
+    return usesWait;
+  }
+
+  void onShared() {
+    isShared = true;
+  }
+
   boolean mayBeLost() {
     return fate == Fate.POSSIBLY_LOST;
   }
@@ -30,10 +44,12 @@ final class UnwaitedWrites {
     }
   }
 
-  /** Makes the next WAIT cover the writes from before a planned switch. */
+  /** Makes the next WAIT cover the shared writes, and those from before a planned switch. */
   void prepareWait(Collection<InternalCommand> into) {
-    if (fate == Fate.MOVED) {
+    usesWait = true;
+    if (fate == Fate.MOVED || isShared) {
       fate = Fate.ON_THIS_CONNECTION;
+      isShared = false;
       into.add(InternalCommand.query(reply -> {}, "PUBLISH", ProxySession.BARRIER_CHANNEL, ""));
     }
   }

@@ -36,6 +36,12 @@ final class SessionHarness implements SessionEffects {
   /** A server that a SCAN may seek. */
   String otherServerId = "";
 
+  /** Whether a shared connection is ready, and the requests that it has got. */
+  boolean shares;
+
+  final List<String> shared = new ArrayList<>();
+  @Nullable SharedLogin sharedLogin;
+
   boolean closed;
   int chunk = Integer.MAX_VALUE;
   int confirmRequests;
@@ -194,6 +200,24 @@ final class SessionHarness implements SessionEffects {
     assertThat(server).isNotNull();
     toServer.append(bytes.toString(ISO_8859_1));
     bytes.release();
+  }
+
+  @Override
+  public boolean mayShare(SharedLogin login) {
+    sharedLogin = login;
+    return shares;
+  }
+
+  @Override
+  public void toShared(ByteBuf requests, int count) {
+    shared.add(requests.toString(ISO_8859_1));
+    assertThat(shared.getLast().split("(^|\n)\\*")).hasSize(count + 1);
+    requests.release();
+  }
+
+  /** Passes in the replies that a shared connection has received. */
+  void answerShared(String replies) {
+    session.onSharedReplies(buffer(replies));
   }
 
   @Override
