@@ -48,7 +48,7 @@ record HealthCollector(Supplier<HealthReport> source) implements MultiCollector 
     Gauges.Family tolerated =
         gauges.named(
             "sentinelha_tolerated_failures",
-            "How many members of a lossless Redis or Valkey group may fail without stopping a failover");
+            "How many members of a lossless Redis or Valkey group may fail without stopping writes");
     HealthReport report = source.get();
     count(own, Labels.EMPTY, report.own());
     for (HealthVerdict verdict : report.masters()) {
@@ -67,7 +67,10 @@ record HealthCollector(Supplier<HealthReport> source) implements MultiCollector 
       possible.add(verdict.isFailoverPossible() ? 1 : 0, name);
       LosslessState.of(verdict)
           .ifPresent(state -> lossless.add(1, name.add("state", state.wireName())));
-      verdict.master().stock().ifPresent(stock -> tolerated.add(stock.toleratedFailures(), name));
+      verdict
+          .master()
+          .stock()
+          .ifPresent(stock -> tolerated.add(verdict.toleratedFailures(stock), name));
       count(ofMasters, name, verdict.findings());
     }
     return gauges.build();

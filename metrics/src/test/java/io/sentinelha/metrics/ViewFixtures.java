@@ -161,7 +161,7 @@ final class ViewFixtures {
   }
 
   private static LinkView link(boolean connected) {
-    return new LinkView(connected, 0, 0, -1, 8_500, 8_500);
+    return new LinkView(connected, 0, 0, -1, 8_500, 8_500, true);
   }
 
   /** A failover of "orders" whose master was silent for a second before it was found down. */

@@ -115,6 +115,14 @@ public record GroupStatus(
   /** One event of a current outage. */
   public record OutageEntry(long agoMillis, String what, String subject, String details) {}
 
+  /** What would follow a failure of the master; empty while that question does not arise. */
+  public Optional<String> outlook() {
+    return json.path("forecast")
+        .path("text")
+        .stringValueOpt()
+        .filter(_ -> isMasterUp() && isPrimary());
+  }
+
   public boolean isMasterUp() {
     return state.equals("ok");
   }

@@ -32,14 +32,9 @@ final class LosslessLine {
     if (set.path("inSync").asInt(0) == 0) {
       return Optional.empty();
     }
-    int spare = set.path("toleratedFailures").asInt(0);
     String line =
-        "replica set: %s of %s members in sync; a failover works after %s further %s"
-            .formatted(
-                set.path("inSync").asInt(0),
-                set.path("members").size(),
-                spare,
-                spare == 1 ? "failure" : "failures");
+        "replica set: %s of %s members in sync"
+            .formatted(set.path("inSync").asInt(0), set.path("members").size());
     JsonNode stay = set.path("whyMembersStay");
     return Optional.of(
         stay.isString() ? line + "; no member can leave, because " + stay.asString("") : line);

@@ -161,6 +161,10 @@ record StatusFormatter(PrintWriter out, boolean hasColours, Terminal terminal) {
         .ifPresent(line -> print("  ", "    ", terminal.wrap(TextValidator.visible(line), 4)));
     LosslessLine.ofReplicaSet(master)
         .ifPresent(line -> print("  ", "    ", terminal.wrap(TextValidator.visible(line), 4)));
+    master
+        .outlook()
+        .map(text -> TextValidator.visible("if the master failed now, " + text))
+        .ifPresent(line -> print("  ", "    ", terminal.wrap(line, 4)));
     String accepted = master.setting(AcceptedDifferences.OPTION);
     if (!accepted.isEmpty()) {
       terminal.println(out, TextValidator.visible("  accepted differences: " + accepted));

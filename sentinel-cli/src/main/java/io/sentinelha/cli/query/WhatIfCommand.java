@@ -15,6 +15,7 @@ import io.sentinelha.core.status.health.RedisSentinelLosses;
 import io.sentinelha.core.status.report.RedisSentinelState;
 import java.io.PrintWriter;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -81,7 +82,9 @@ public final class WhatIfCommand extends ClientCommand {
         lostZone.isEmpty()
             && status.filter(SupervisorStatusReply::comesFromRedisSentinel).isPresent();
     List<Map<String, Object>> forecasts =
-        isRedisSentinel ? ofRedisSentinel(name, findings, text) : ofSupervisor(name, hidden, text);
+        isRedisSentinel
+            ? ofRedisSentinel(name, findings, text)
+            : ofSupervisor(name, hidden, outlooks(status), text);
     if (wantsJson()) {
       ResultPrinter.json(out(), "ForecastList", forecasts);
     }
@@ -96,6 +99,15 @@ public final class WhatIfCommand extends ClientCommand {
     } catch (CommandFailedException e) {
       return Optional.empty();
     }
+  }
+
+  /** The sentence that {@code status} and the page show, by the master's name. */
+  private Map<String, String> outlooks(Optional<SupervisorStatusReply> status) {
+    Map<String, String> all = new HashMap<>();
+    status.filter(_ -> lostZone.isEmpty()).stream()
+        .flatMap(reply -> reply.masters().stream())
+        .forEach(group -> group.outlook().ifPresent(text -> all.put(group.name(), text)));
+    return all;
   }
 
   private List<Map<String, Object>> ofRedisSentinel(
@@ -131,7 +143,10 @@ public final class WhatIfCommand extends ClientCommand {
   }
 
   private List<Map<String, Object>> ofSupervisor(
-      Optional<String> name, List<DiagnosticFinding> hidden, PrintWriter text) {
+      Optional<String> name,
+      List<DiagnosticFinding> hidden,
+      Map<String, String> outlooks,
+      PrintWriter text) {
     List<Map<String, Object>> forecasts = new ArrayList<>();
     try (SupervisorConnection session = target.open(SupervisorClient.FORECAST_TIMEOUT)) {
       for (String master : name.map(List::of).orElseGet(target::masters)) {
@@ -139,6 +154,9 @@ public final class WhatIfCommand extends ClientCommand {
         lostZone.ifPresent(zone -> request.addAll(List.of("LOSE-ZONE", zone)));
         Map<String, Object> forecast = fields(session.request(request).items());
         print(text, forecast);
+        if (outlooks.containsKey(master)) {
+          ResultPrinter.line(text, "  result: %s", outlooks.getOrDefault(master, ""));
+        }
         List<Precheck.Item> precheck =
             new Prechecks(session, item -> RemedyConnection.of(spec).remedy(item, target.address()))
                 .fetch(master);

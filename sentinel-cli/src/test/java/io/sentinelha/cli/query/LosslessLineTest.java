@@ -43,7 +43,7 @@ final class LosslessLineTest {
   }
 
   @Test
-  void theReplicaSetsLineSaysWhatTheGroupSurvives() {
+  void theReplicaSetsLineCountsItsMembers() {
     String json =
         """
         {"replicaSet": {"members": ["a:1", "b:1", "c:1"], "inSync": 2, "toleratedFailures": 0,
@@ -52,7 +52,7 @@ final class LosslessLineTest {
 
     assertThat(LosslessLine.ofReplicaSet(JsonReplies.read(json, GroupStatus.class, "test")))
         .contains(
-            "replica set: 2 of 3 members in sync; a failover works after 0 further failures; no member can leave, because a proxy is old");
+            "replica set: 2 of 3 members in sync; no member can leave, because a proxy is old");
     assertThat(LosslessLine.ofReplicaSet(UNSURE_OF_A)).isEmpty();
   }
 

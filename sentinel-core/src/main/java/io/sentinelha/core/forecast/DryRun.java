@@ -360,7 +360,8 @@ final class DryRun {
         ended = true;
       }
       case "+selected-slave" -> verdicts = engine.rankReplicas(name);
-      case "+promoted-slave" -> {
+      // A lossless group may first wait for the voters' hellos, which are not simulated.
+      case "+failover-state-send-slaveof-noone", "+promoted-slave" -> {
         stage = Stage.PROMOTED;
         ended = true;
       }

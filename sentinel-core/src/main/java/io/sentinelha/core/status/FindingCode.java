@@ -131,7 +131,7 @@ public enum FindingCode {
   WRITES_WOULD_FAIL(
       Section.FAILOVER,
       "After a failover, too few replicas would be left to confirm writes.",
-      "Repair the replicas, and stop no other server until then."),
+      "Repair the replicas or add one, and stop no other server until then."),
   LOGIN_REFUSED(
       Section.FAILOVER,
       "The master is running but refuses the supervisors' login.",

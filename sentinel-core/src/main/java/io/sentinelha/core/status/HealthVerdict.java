@@ -1,5 +1,6 @@
 package io.sentinelha.core.status;
 
+import io.sentinelha.core.engine.StockView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.core.status.Finding.Impact;
 import io.sentinelha.core.status.Finding.Severity;
@@ -12,8 +13,9 @@ import java.util.Optional;
  * Both answers follow from the findings, so they cannot contradict them.
  *
  * @param findings the root cause first, advice last
+ * @param refusal why the next master could not take writes; empty if it could
  */
-public record HealthVerdict(PrimaryView master, List<Finding> findings) {
+public record HealthVerdict(PrimaryView master, List<Finding> findings, Optional<String> refusal) {
 
   private static final int HEALTHY_RANK = Impact.NONE.rank + 1;
 
@@ -37,14 +39,26 @@ public record HealthVerdict(PrimaryView master, List<Finding> findings) {
             .noneMatch(f -> f.impact() == Impact.OUTAGE || f.impact() == Impact.WRITES);
   }
 
-  public boolean isFailoverPossible() {
-    return !has(FindingCode.OUTAGE.wireName())
-        && findings.stream().noneMatch(f -> f.impact() == Impact.FAILOVER);
+  public Outlook outlook() {
+    boolean promotes =
+        !has(FindingCode.OUTAGE.wireName())
+            && findings.stream()
+                .noneMatch(
+                    f -> f.impact() == Impact.FAILOVER && !FindingCode.WRITES_WOULD_FAIL.is(f));
+    return new Outlook(
+        promotes, refusal.filter(_ -> promotes), Outlook.Loss.of(LosslessState.of(this)));
   }
 
-  /** A guard that needs every replica is no fault, but it stops writes after any failover. */
-  public boolean isWritableAfterFailover() {
-    return isFailoverPossible() && !has(FindingCode.GUARD_TIGHT.wireName());
+  /** False also if writes would stop, except in a group that is meant to have no spare replica. */
+  public boolean isFailoverPossible() {
+    return outlook().promotes() && !has(FindingCode.WRITES_WOULD_FAIL.wireName());
+  }
+
+  /** How many members of a lossless group may fail at once, and clients could still write. */
+  public int toleratedFailures(StockView stock) {
+    int k = stock.confirmations();
+    int needed = Math.max(k + 1, stock.members().size() - k);
+    return outlook().isWritable() ? Math.max(0, stock.inSync().size() - needed) : 0;
   }
 
   /** Whether there is a finding with this code. */

@@ -3,6 +3,7 @@ package io.sentinelha.core.status;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Whether a lossless group's guarantee holds. It follows from the group's findings. */
 public enum LosslessState {
@@ -23,11 +24,32 @@ public enum LosslessState {
     if (!verdict.master().settings().isLossless()) {
       return Optional.empty();
     }
-    if (verdict.findings().stream().anyMatch(f -> isEndedBy(f.code(), f.isNote()))) {
+    if (verdict.findings().stream().anyMatch(LosslessState::isEndedBy)) {
       return Optional.of(NOT_IN_EFFECT);
     }
     boolean isOpen = verdict.findings().stream().anyMatch(f -> isLeftOpenBy(f.code(), f.isNote()));
     return Optional.of(isOpen ? UNVERIFIED : IN_EFFECT);
+  }
+
+  /** What the guarantee lacks, or else what could not be checked. */
+  public static Optional<String> reason(HealthVerdict verdict) {
+    String unchecked =
+        verdict.findings().stream()
+            .filter(f -> isLeftOpenBy(f.code(), f.isNote()))
+            .map(Finding::subject)
+            .sorted()
+            .collect(Collectors.joining(", "));
+    return verdict.findings().stream()
+        .filter(LosslessState::isEndedBy)
+        .map(Finding::text)
+        .findFirst()
+        .or(() -> Optional.of("unverified: " + unchecked).filter(_ -> !unchecked.isEmpty()))
+        .filter(_ -> verdict.master().settings().isLossless());
+  }
+
+  private static boolean isEndedBy(Finding finding) {
+    return isEndedBy(finding.code(), finding.isNote())
+        || (FindingCode.SETTINGS_DIFFER.is(finding) && finding.subject().equals("write-safety"));
   }
 
   /** Whether such a finding names something that the guarantee lacks. */

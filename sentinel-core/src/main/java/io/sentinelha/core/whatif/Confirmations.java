@@ -327,6 +327,13 @@ public final class Confirmations {
         .ranked(replica -> replica.isEligible() && replica.confirmsWrites()).stream().findFirst();
   }
 
+  /** Why clients could not write if the master failed now, and a replica took over. */
+  public Optional<String> refusalAfterFailover() {
+    return successor()
+        .or(() -> promotable().findFirst())
+        .flatMap(next -> shortfall(next, master.address()::equals));
+  }
+
   public boolean isPaused() {
     return master.restraint().filter(Restraint::isPause).isPresent();
   }

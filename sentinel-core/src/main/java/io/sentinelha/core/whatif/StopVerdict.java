@@ -120,7 +120,7 @@ public record StopVerdict(Answer answer, Cause cause, String reason) {
       return no(
           Cause.NODE_NOT_READY, "no replica could take over" + group.listed(master.replicas()));
     }
-    QuorumCheck votes = view.checkQuorum(master);
+    QuorumCheck votes = Responsiveness.votes(view, master, group.now());
     if (!votes.majority() || !votes.quorum()) {
       return no(Cause.TOO_FEW_VOTES, "too few supervisors could vote for a switchover");
     }

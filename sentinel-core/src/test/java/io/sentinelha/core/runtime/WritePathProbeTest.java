@@ -76,7 +76,8 @@ final class WritePathProbeTest {
 
   private HealthVerdict verdict() {
     probe.refresh(List.of(engine.master()), 0).join();
-    return new HealthVerdict(engine.master(), probe.findings(engine.master(), Observations.NONE));
+    return new HealthVerdict(
+        engine.master(), probe.findings(engine.master(), Observations.NONE), Optional.empty());
   }
 
   @Test

@@ -7,6 +7,8 @@ import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.EngineReply;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.sim.SimulatedDataServer.StartupData;
+import io.sentinelha.core.status.HealthVerdict;
+import io.sentinelha.core.status.health.HealthChecks;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -238,18 +240,21 @@ final class StockReplicaSetTest {
   }
 
   @Test
-  void aDeadMemberCostsTheSpareFailureOnlyUntilItHasLeft() {
+  void aDeadMemberCostsTheSpareFailureAlsoAfterItHasLeft() {
     start(3, 1);
     assertThat(toleratedFailures()).isOne();
 
     server(3).kill();
     world.runUntil("no further failure is tolerated", () -> toleratedFailures() == 0, 10_000);
     awaitMembers(1, 2);
-    assertThat(toleratedFailures()).isOne();
+    assertThat(toleratedFailures()).isZero();
   }
 
   private int toleratedFailures() {
-    return world.supervisor(1).master(MASTER).stock().orElseThrow().toleratedFailures();
+    SimulatedSupervisor supervisor = world.supervisor(1);
+    HealthVerdict verdict =
+        HealthChecks.report(supervisor.view(), supervisor.localNow()).masters().getFirst();
+    return verdict.toleratedFailures(verdict.master().stock().orElseThrow());
   }
 
   @Test

@@ -5,7 +5,6 @@ import io.sentinelha.core.sim.run.RunOutcome;
 import io.sentinelha.core.sim.run.Simulation;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -91,27 +90,13 @@ public final class StockRun implements SimulationObserver {
   }
 
   private RunOutcome run() {
-    Optional<InvariantViolation> violation = Optional.empty();
-    try {
-      runFaults();
-      check();
-    } catch (InvariantViolation e) {
-      violation = Optional.of(e);
-    }
-    return new RunOutcome(
-        world.seed,
-        world.journal.hash(),
-        world.scheduler.now(),
-        world.writes(),
-        writes.count(),
-        Map.of(),
-        world.servers().stream().mapToInt(server -> server.promotions).sum(),
-        0,
-        List.of(),
-        Optional.empty(),
-        violation.map(InvariantViolation::rule),
-        violation.map(e -> String.valueOf(e.getMessage())).orElse(""),
-        world.journal.lines());
+    return RunOutcome.ofScript(
+        world,
+        writes::count,
+        () -> {
+          runFaults();
+          check();
+        });
   }
 
   private void runFaults() {

@@ -13,6 +13,9 @@ import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.forecast.Forecast;
 import io.sentinelha.core.forecast.Forecast.Outcome;
 import io.sentinelha.core.forecast.WhatIf;
+import io.sentinelha.core.sim.run.RunOutcome;
+import io.sentinelha.core.status.HealthVerdict;
+import io.sentinelha.core.status.health.HealthChecks;
 import io.sentinelha.quorum.Epoch;
 import io.sentinelha.testkit.Computes;
 import io.sentinelha.testkit.Slow;
@@ -169,6 +172,34 @@ final class WhatIfSimulationTest {
     if (forecast.outcome() == Outcome.NO_LEADER) {
       assertThat(said(supervisor, "+elected-leader")).isFalse();
     }
+  }
+
+  @Test
+  void theStatusAndWhatIfForetellTheFutureAtEveryLevel() {
+    assertThat(
+            LongStream.rangeClosed(1, 30)
+                .mapToObj(ForecastRun::of)
+                .filter(run -> !run.hasPassed())
+                .map(RunOutcome::message))
+        .isEmpty();
+  }
+
+  @Test
+  void peersThatHaveNotAnsweredSinceTheStartDoNotCount() {
+    SimulationRun world = SimulationRun.of(1, 3, 2, SETTINGS.withDownAfterMillis(30_000));
+    world.runUntil("all supervisors know the group", world::isDiscoveryComplete, 20_000);
+    SimulatedSupervisor asked = world.supervisor(1);
+    world.supervisor(2).kill();
+    world.supervisor(3).pause();
+    asked.kill();
+    asked.restart();
+    world.run(3_000);
+
+    HealthVerdict verdict =
+        HealthChecks.report(asked.view(), asked.localNow()).masters().getFirst();
+
+    assertThat(verdict.outlook().promotes()).isFalse();
+    assertThat(verdict.cause().orElseThrow().text()).contains("does not answer");
   }
 
   /** The random topologies are useful only if they cover all outcomes. */

@@ -9,6 +9,7 @@ package io.sentinelha.core.engine;
  * @param unansweredSince when the oldest unanswered ping was sent; -1 if there is none
  * @param lastValidReply when the last valid reply arrived
  * @param lastReply when the last reply to a ping arrived, even an error
+ * @param hasAnswered whether any valid reply has arrived since this supervisor started
  */
 public record LinkView(
     boolean connected,
@@ -16,7 +17,8 @@ public record LinkView(
     int pending,
     long unansweredSince,
     long lastValidReply,
-    long lastReply) {
+    long lastReply,
+    boolean hasAnswered) {
 
   /** How long an error reply counts as recent; such a node is retried every second. */
   public static final long LATELY_MILLIS = 3_000;

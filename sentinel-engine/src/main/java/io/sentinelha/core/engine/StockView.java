@@ -27,11 +27,6 @@ public record StockView(
   /** An append-only file that the supervisors may not check or repair. */
   public record UntrustedFile(Endpoint server, String refusedCommand) {}
 
-  /** How many more members may fail at once, the master included, without stopping a failover. */
-  public int toleratedFailures() {
-    return Math.max(0, inSync.size() - (members.size() - confirmations));
-  }
-
   /**
    * @param needsOperator whether no answer of any server would end it
    * @param servers those that the obstacle is about

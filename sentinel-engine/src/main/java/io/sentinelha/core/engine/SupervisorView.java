@@ -169,23 +169,24 @@ public record SupervisorView(
     }
   }
 
-  /** Whether an automatic failover of this master is possible now. */
+  /** The answer to SENTINEL CKQUORUM. As in Redis, a peer counts until it is marked as down. */
   public QuorumCheck checkQuorum(PrimaryView master) {
+    return checkQuorum(master, peer -> !peer.isDown());
+  }
+
+  /** Whether these peers and this supervisor could carry out an automatic failover. */
+  public QuorumCheck checkQuorum(PrimaryView master, Predicate<PeerView> isUp) {
     return QuorumCheck.of(
-        count(master, canVote(), peer -> !peer.abstains()),
-        count(master, tiltSince < 0, peer -> !peer.isInTilt()),
-        count(master, !savingFails, PeerView::votes),
+        count(master, canVote(), isUp.and(peer -> !peer.abstains())),
+        count(master, tiltSince < 0, isUp.and(peer -> !peer.isInTilt())),
+        count(master, !savingFails, isUp.and(PeerView::votes)),
         voters(master),
         master.settings().quorum(),
         master.restraint());
   }
 
   private int count(PrimaryView master, boolean self, Predicate<PeerView> filter) {
-    long peers =
-        master.peers().stream()
-            .filter(p -> !p.isDown() && isVoter(p.runId()))
-            .filter(filter)
-            .count();
+    long peers = master.peers().stream().filter(p -> isVoter(p.runId())).filter(filter).count();
     return (int) peers + (self && isVoter(myId) ? 1 : 0);
   }
 

@@ -16,6 +16,7 @@ import io.sentinelha.core.status.RemedyCommands;
 import io.sentinelha.core.status.RoughDuration;
 import io.sentinelha.core.status.ShellCommand;
 import io.sentinelha.core.whatif.Confirmations;
+import io.sentinelha.core.whatif.Responsiveness;
 import io.sentinelha.quorum.Ballot;
 import io.sentinelha.quorum.view.Report;
 import java.util.ArrayList;
@@ -36,7 +37,7 @@ record FailoverObstacles(
 
   /** Whether SENTINEL FAILOVER would be carried out. */
   static boolean canForce(MasterFacts facts) {
-    return facts.view().checkQuorum(facts.master()).majority()
+    return facts.votes().majority()
         || new FailoverObstacles(facts, facts.view(), facts.master(), facts.commands())
             .canForceAlone();
   }
@@ -69,7 +70,7 @@ record FailoverObstacles(
   }
 
   private Optional<Finding> votes() {
-    QuorumCheck check = view.checkQuorum(master);
+    QuorumCheck check = facts.votes();
     if (check.majority() && check.quorum()) {
       return Optional.empty();
     }
@@ -174,6 +175,8 @@ record FailoverObstacles(
         reasons.add(peer.address() + " is running but unreachable");
       } else if (peer.isDown()) {
         reasons.add(peer.address() + " is down");
+      } else if (!Responsiveness.answers(peer, master, facts.now())) {
+        reasons.add(peer.address() + " does not answer");
       } else if (peer.isInTilt()) {
         reasons.add(peer.address() + " is in tilt mode");
       } else if (peer.abstains()) {

@@ -11,7 +11,6 @@ import io.sentinelha.core.status.Finding;
 import io.sentinelha.core.status.Finding.Impact;
 import io.sentinelha.core.status.FindingCode;
 import io.sentinelha.core.status.Remedy;
-import io.sentinelha.core.whatif.Confirmations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -86,19 +85,28 @@ final class FaultFindings {
     }
   }
 
-  /** A guard that the group could never meet after a failover is left to {@link SetupFindings}. */
+  /**
+   * Below lossless, a group may be meant to have no spare replica. That is left to {@link
+   * SetupFindings}.
+   */
   private Optional<Finding> unwritableSuccessor() {
-    Confirmations group = facts.confirmations();
-    return group
-        .successor()
-        .or(() -> group.promotable().findFirst())
-        .filter(next -> !master.isFailingOver() && group.needed(next) < master.replicas().size())
-        .flatMap(next -> group.shortfall(next, master.address()::equals))
+    boolean lacksReplica = SetupFindings.tightGuard(facts).isPresent();
+    if (master.isFailingOver() || (lacksReplica && !master.settings().isLossless())) {
+      return Optional.empty();
+    }
+    String remedy =
+        lacksReplica
+            ? "add a server, and stop no other until then. For a group from 'sentinel init', run"
+                + " that again with --hosts NEW_HOST"
+            : "repair those replicas, or wait for their sync; stop no other server until then";
+    return facts
+        .confirmations()
+        .refusalAfterFailover()
         .map(why ->
             FindingCode.WRITES_WOULD_FAIL
                 .critical(
                     "if the master failed now, clients could not write after the failover: " + why,
-                    "repair those replicas, or wait for their sync; stop no other server until then")
+                    remedy)
                 .causing(Impact.FAILOVER));
   }
 
@@ -246,7 +254,13 @@ final class FaultFindings {
   private void peer(PeerView peer) {
     Endpoint at = peer.address();
     if (!peer.isDown()) {
-      if (peer.abstains()) {
+      if (peer.link().isLost(now)) {
+        found.add(
+            FindingCode.SUPERVISOR_DOWN
+                .warning(
+                    "supervisor " + at + " cannot be reached", "start it, or repair the network")
+                .about(at));
+      } else if (peer.abstains()) {
         found.add(
             FindingCode.SUPERVISOR_ABSTAINS
                 .warning(

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -76,11 +77,12 @@ public final class HealthChecks {
     found.addAll(StartWaitFindings.of(facts));
     found.replaceAll(finding -> StartWaitFindings.explain(facts, finding));
     found.sort(Finding.WORST_FIRST);
-    if (new HealthVerdict(master, found).cause().isEmpty()) {
+    Optional<String> refusal = facts.confirmations().refusalAfterFailover();
+    if (new HealthVerdict(master, found, refusal).cause().isEmpty()) {
       facts.readings().unchecked().ifPresent(found::add);
       found.sort(Finding.WORST_FIRST);
     }
-    return new HealthVerdict(master, List.copyOf(found));
+    return new HealthVerdict(master, List.copyOf(found), refusal);
   }
 
   private static List<Finding> ofLink(MasterFacts facts) {

@@ -1,11 +1,13 @@
 package io.sentinelha.core.status.health;
 
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.QuorumCheck;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.core.status.Observations;
 import io.sentinelha.core.status.RemedyCommands;
 import io.sentinelha.core.whatif.Confirmations;
+import io.sentinelha.core.whatif.Responsiveness;
 
 /**
  * Everything from which one master's health is judged.
@@ -32,6 +34,10 @@ record MasterFacts(
       GroupReadings readings) {
     this(
         view, master, now, observed, readings, new Confirmations(master, observed.evidence(), now));
+  }
+
+  QuorumCheck votes() {
+    return Responsiveness.votes(view, master, now);
   }
 
   RemedyCommands commands() {

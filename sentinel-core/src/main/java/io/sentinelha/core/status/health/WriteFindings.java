@@ -91,7 +91,7 @@ record WriteFindings(
   private Optional<Finding> noTerm() {
     return LosslessFindings.fault(master, commands)
         .map(fault ->
-            facts.view().checkQuorum(master).majority()
+            facts.votes().majority()
                 ? fault
                 : Remedy.of(
                         "start or repair a majority of the supervisors, and the servers that are down")

@@ -213,7 +213,8 @@ public record RedisSentinelState(String id, Map<String, String> info, List<Group
         // Redis reads its clock for each field, so one reply can have two ages.
         number(fields, "last-ok-ping-reply") - number(fields, "last-ping-reply") > 100
             ? since(fields, "last-ping-reply")
-            : since(fields, "last-ok-ping-reply"));
+            : since(fields, "last-ok-ping-reply"),
+        true);
   }
 
   private static Endpoint address(Map<String, String> fields) {

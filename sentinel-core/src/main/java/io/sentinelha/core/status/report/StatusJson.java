@@ -20,11 +20,13 @@ import io.sentinelha.core.status.FindingJson;
 import io.sentinelha.core.status.HealthReport;
 import io.sentinelha.core.status.HealthVerdict;
 import io.sentinelha.core.status.LosslessState;
+import io.sentinelha.core.status.Outlook;
 import io.sentinelha.core.status.ProxyHealth;
 import io.sentinelha.core.status.health.RoleChecks;
 import io.sentinelha.core.status.health.SecondMasters;
 import io.sentinelha.core.status.health.UnorderedCopies;
 import io.sentinelha.core.whatif.Confirmations;
+import io.sentinelha.core.whatif.Responsiveness;
 import io.sentinelha.core.whatif.StopVerdict;
 import io.sentinelha.quorum.standby.LinkStatus;
 import java.util.ArrayList;
@@ -84,7 +86,7 @@ public record StatusJson(
     json.put("state", isReplaced ? "ok" : master.status()).put("failover", master.failover());
     json.put("runId", isReplaced ? null : orNull(master.node().info().runId()));
     json.put("epoch", master.configEpoch().value());
-    json.put("voters", voters).put("usable", view.checkQuorum(master).usable());
+    json.put("voters", voters).put("usable", Responsiveness.votes(view, master, now).usable());
     json.put("pausedMillis", remainingPause(master));
     json.put("role", verdict.role().wireName());
     if (master.standby().isStandby()) {
@@ -99,15 +101,22 @@ public record StatusJson(
         .put("write-safety", wireName(level == WriteSafety.UNSET ? WriteSafety.NONE : level))
         .put(AcceptedDifferences.OPTION, master.settings().acceptedDifferences().toString());
     master.settings().zones().options().forEach(settings::put);
+    Outlook outlook = verdict.outlook();
     json.putObject("health")
         .put("severity", verdict.cause().map(cause -> wireName(cause.severity())).orElse("ok"))
         .put("writable", verdict.isWritable())
         .put("failoverPossible", verdict.isFailoverPossible())
-        .put("writableAfterFailover", verdict.isWritableAfterFailover())
+        .put("writableAfterFailover", outlook.isWritable())
         .put("lossless", LosslessState.of(verdict).map(LosslessState::wireName).orElse(null))
+        .put("losslessReason", LosslessState.reason(verdict).orElse(null))
         .put("rank", verdict.rank())
         .put("cause", verdict.cause().map(Finding::code).orElse(null));
-    master.stock().ifPresent(stock -> replicaSet(json.putObject("replicaSet"), stock));
+    json.putObject("forecast")
+        .put("promotes", outlook.promotes())
+        .put("writable", outlook.isWritable())
+        .put("loss", outlook.loss().wireName())
+        .put("text", outlook.text());
+    master.stock().ifPresent(stock -> replicaSet(json.putObject("replicaSet"), stock, verdict));
     ArrayNode unordered = json.putArray("unorderedCopies");
     UnorderedCopies.of(master).forEach(copy -> unordered.add(copy.toString()));
     findings(json, verdict.findings(), order);
@@ -119,7 +128,7 @@ public record StatusJson(
           .put("id", peer.runId())
           .put("address", peer.address().toString())
           .put("zone", orNull(master.zoneOf(peer.address())))
-          .put("state", peer.isDown() ? "down" : "ok")
+          .put("state", peer.isDown() || peer.link().isLost(now) ? "down" : "ok")
           .put("findsMasterDown", peer.saysPrimaryIsDown());
     }
     proxies(json.putArray("proxies"), master.proxies(), proxyHealth.apply(master));
@@ -154,12 +163,12 @@ public record StatusJson(
         .orElse(null);
   }
 
-  private static void replicaSet(ObjectNode json, StockView stock) {
+  private static void replicaSet(ObjectNode json, StockView stock, HealthVerdict verdict) {
     ArrayNode members = json.putArray("members");
     stock.members().forEach(member -> members.add(member.toString()));
     json.put("inSync", stock.inSync().size())
         .put("confirmations", stock.confirmations())
-        .put("toleratedFailures", stock.toleratedFailures())
+        .put("toleratedFailures", verdict.toleratedFailures(stock))
         .put("whyMembersStay", stock.whyMembersStay().orElse(null));
   }
 

@@ -10,6 +10,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntSupplier;
 
 /**
  * The result of one simulation run.
@@ -70,5 +71,30 @@ public record RunOutcome(
 
   public boolean hasPassed() {
     return rule.isEmpty();
+  }
+
+  /** Runs a script, which ends early if it breaks an invariant. */
+  public static RunOutcome ofScript(
+      SimulationRun world, IntSupplier acknowledged, Runnable script) {
+    Optional<InvariantViolation> violation = Optional.empty();
+    try {
+      script.run();
+    } catch (InvariantViolation e) {
+      violation = Optional.of(e);
+    }
+    return new RunOutcome(
+        world.seed,
+        world.journal.hash(),
+        world.scheduler.now(),
+        world.writes(),
+        acknowledged.getAsInt(),
+        Map.of(),
+        world.servers().stream().mapToInt(server -> server.promotions).sum(),
+        0,
+        List.of(),
+        Optional.empty(),
+        violation.map(InvariantViolation::rule),
+        violation.map(e -> String.valueOf(e.getMessage())).orElse(""),
+        world.journal.lines());
   }
 }

@@ -46,7 +46,7 @@ final class StopVerdictTest {
     assertThat(StopVerdict.ofAnyServer(facts.view(), facts.confirmations()).isNo()).isFalse();
     assertThat(facts.confirmations().switchoverTarget()).isEmpty();
     assertThat(HealthChecks.of(facts).cause()).isEmpty();
-    assertThat(HealthChecks.of(facts).isWritableAfterFailover()).isTrue();
+    assertThat(HealthChecks.of(facts).outlook().isWritable()).isTrue();
   }
 
   @ParameterizedTest
@@ -111,7 +111,7 @@ final class StopVerdictTest {
     MasterFacts facts = new GroupOfThree("guarded").set("min-replicas-to-write", "2").facts();
 
     assertThat(HealthChecks.of(facts).cause()).isEmpty();
-    assertThat(HealthChecks.of(facts).isWritableAfterFailover()).isFalse();
+    assertThat(HealthChecks.of(facts).outlook().isWritable()).isFalse();
     assertThat(verdict(facts, FIRST).isNo()).isTrue();
   }
 

@@ -44,7 +44,7 @@ final class VoteFindingsTest {
     for (String state : states.split(" ")) {
       Endpoint at = new Endpoint("10.0.1." + (peers.size() + 1), 26379);
       boolean isDown = state.equals("down");
-      LinkView link = new LinkView(!isDown, 0, 0, -1, now, now);
+      LinkView link = new LinkView(!isDown, 0, 0, -1, now, now, true);
       String id = Integer.toString(peers.size() + 1).repeat(40);
       peers.add(
           new PeerView(

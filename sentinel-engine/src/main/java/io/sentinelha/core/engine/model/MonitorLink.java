@@ -75,6 +75,7 @@ public final class MonitorLink {
   private long lastPingSent = EngineTime.NEVER;
   private long lastValidReply;
   private long lastReply;
+  private boolean hasAnswered;
   private long refusedSince = EngineTime.NEVER;
   private long lastRefusal = EngineTime.NEVER;
 
@@ -350,6 +351,7 @@ public final class MonitorLink {
     renewAt = EngineTime.NEVER;
     if (reply.isSignOfLife()) {
       hadValidReply = true;
+      hasAnswered = true;
       authRejectedOn = 0;
       lastValidReply = now;
       unansweredSince = EngineTime.NEVER;
@@ -440,6 +442,7 @@ public final class MonitorLink {
         pending,
         unansweredSince,
         lastValidReply,
-        lastReply);
+        lastReply,
+        hasAnswered);
   }
 }
