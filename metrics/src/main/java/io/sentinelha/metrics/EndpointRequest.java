@@ -10,13 +10,15 @@ import java.util.OptionalLong;
  *
  * @param path the decoded segments; one empty segment for the root
  * @param query the value of each parameter
+ * @param client the address from which it came
  */
 record EndpointRequest(
     String method,
     List<String> path,
     Map<String, String> query,
     String accept,
-    String authorization) {
+    String authorization,
+    String client) {
 
   boolean isRead() {
     return method.equals("GET") || method.equals("HEAD");

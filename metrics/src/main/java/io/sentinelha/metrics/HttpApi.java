@@ -38,7 +38,7 @@ public record HttpApi(Overview overview, Controls controls, HttpAuthorizer acces
           "primary", List.of("node"),
           "master", List.of("node"),
           "replica", List.of("node", "lag"),
-          "history", List.of("count"),
+          "history", List.of("count", "all"),
           "explain", List.of("failover"));
 
   private static final Pattern ADDRESS = Pattern.compile("\\[?([\\w.:-]+?)]?:([1-9]\\d{0,4})");
@@ -61,14 +61,25 @@ public record HttpApi(Overview overview, Controls controls, HttpAuthorizer acces
 
   CompletableFuture<EndpointResponse> status(EndpointRequest request) {
     return access.authorizeRead(
-        request, () -> overview.status(Optional.empty()).thenApply(EndpointResponse::json));
+        request, () -> overview.status(Optional.empty()).thenApply(this::statusResponse));
+  }
+
+  /** The header keeps the page from offering commands that no token could authorize. */
+  private EndpointResponse statusResponse(String document) {
+    EndpointResponse json = EndpointResponse.json(document);
+    return new EndpointResponse(
+        json.status(),
+        json.type(),
+        json.text(),
+        Map.of("sentinel-takes-commands", access.allowsChanges() ? "yes" : "no"));
   }
 
   CompletableFuture<EndpointResponse> history(EndpointRequest request) {
-    request.allowOnly(List.of("count"));
+    request.allowOnly(List.of("count", "all"));
     int count = count(request);
     return access.authorizeRead(
-        request, () -> list("FailoverList", overview.history(count)).completed());
+        request,
+        () -> list("FailoverList", overview.history(count, isOn(request, "all"))).completed());
   }
 
   CompletableFuture<EndpointResponse> events(EndpointRequest request) {
@@ -114,7 +125,9 @@ public record HttpApi(Overview overview, Controls controls, HttpAuthorizer acces
               .forecast(name)
               .thenApply(
                   found -> found.map(f -> list("ForecastList", List.of(f))).orElse(NO_SUCH_MASTER));
-      case "history" -> list("FailoverList", overview.history(name, count(request))).completed();
+      case "history" ->
+          list("FailoverList", overview.history(name, count(request), isOn(request, "all")))
+              .completed();
       case "explain" ->
           overview
               .account(name, request.text("failover"))
@@ -133,11 +146,13 @@ public record HttpApi(Overview overview, Controls controls, HttpAuthorizer acces
       EndpointRequest request, String name, String what) {
     return switch (what) {
       case "switchover" -> switchOver(request, name);
-      case "failover" -> controls.failover(name);
+      case "failover" -> controls(request).failover(name);
       case "pause" ->
-          controls.pause(
-              name, 1_000 * request.number("seconds", 1, MAX_PAUSE_SECONDS).orElse(PAUSE_SECONDS));
-      default -> controls.pause(name, 0);
+          controls(request)
+              .pause(
+                  name,
+                  1_000 * request.number("seconds", 1, MAX_PAUSE_SECONDS).orElse(PAUSE_SECONDS));
+      default -> controls(request).pause(name, 0);
     };
   }
 
@@ -145,9 +160,17 @@ public record HttpApi(Overview overview, Controls controls, HttpAuthorizer acces
   private CompletableFuture<Optional<String>> switchOver(EndpointRequest request, String name) {
     Optional<Endpoint> to = request.text("to").map(HttpApi::address);
     long timeout = request.number("timeout", 1, MAX_SWITCHOVER_MILLIS).orElse(SWITCHOVER_MILLIS);
-    return request.number("check", 0, 1).orElse(0) == 1
-        ? controls.checkedSwitchover(name, to, timeout)
-        : controls.switchover(name, to, timeout);
+    return isOn(request, "check")
+        ? controls(request).checkedSwitchover(name, to, timeout)
+        : controls(request).switchover(name, to, timeout);
+  }
+
+  private static boolean isOn(EndpointRequest request, String name) {
+    return request.number(name, 0, 1).orElse(0) == 1;
+  }
+
+  private Controls controls(EndpointRequest request) {
+    return controls.from("the HTTP token at " + request.client());
   }
 
   private static int count(EndpointRequest request) {

@@ -101,6 +101,10 @@ public final class HttpAuthorizer {
     return has(request, token) ? answer.get() : denied().completed();
   }
 
+  boolean allowsChanges() {
+    return token.isPresent();
+  }
+
   private static boolean has(EndpointRequest request, Optional<String> expected) {
     String header = request.authorization();
     return expected.isPresent()

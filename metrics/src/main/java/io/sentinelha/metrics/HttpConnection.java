@@ -19,7 +19,9 @@ import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
+import io.netty.util.NetUtil;
 import io.netty.util.concurrent.Future;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
@@ -131,7 +133,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     }
     EndpointRequest asked;
     try {
-      asked = read(request);
+      asked = read(request, (InetSocketAddress) ctx.channel().remoteAddress());
     } catch (EndpointRequest.Malformed e) {
       send(ctx, request, EndpointResponse.text(400, e.getMessage() + "\n"), false);
       return;
@@ -152,7 +154,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         });
   }
 
-  private static EndpointRequest read(HttpRequest request) {
+  private static EndpointRequest read(HttpRequest request, InetSocketAddress client) {
     QueryStringDecoder uri = new QueryStringDecoder(request.uri());
     List<String> path =
         Stream.of(uri.rawPath().split("/", -1))
@@ -173,7 +175,8 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         path,
         query,
         String.join(",", request.headers().getAll(HttpHeaderNames.ACCEPT)),
-        request.headers().get(HttpHeaderNames.AUTHORIZATION, ""));
+        request.headers().get(HttpHeaderNames.AUTHORIZATION, ""),
+        NetUtil.toSocketAddressString(client));
   }
 
   private void deliver(ChannelHandlerContext ctx, HttpRequest request, EndpointResponse page) {

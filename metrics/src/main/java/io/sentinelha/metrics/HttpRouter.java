@@ -41,6 +41,10 @@ record HttpRouter(SupervisorMetrics metrics, Supplier<HttpEndpoint.Health> healt
     if (path.size() == 3 && path.get(0).equals("masters")) {
       return api.master(request, path.get(1), path.get(2));
     }
+    if (path.size() == 3 && path.get(0).equals("master") && path.get(1).startsWith("=")) {
+      // A browser takes the names "." and ".." for steps in the path.
+      return api.master(request, path.get(1).substring(1), path.get(2));
+    }
     if (!request.isRead()) {
       return EndpointResponse.ONLY_READS.completed();
     }

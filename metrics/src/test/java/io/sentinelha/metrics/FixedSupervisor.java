@@ -51,7 +51,7 @@ final class FixedSupervisor implements Overview, Controls {
   }
 
   @Override
-  public List<Map<String, String>> history(String name, int count) {
+  public List<Map<String, String>> history(String name, int count, boolean withReelections) {
     return List.of(Map.of("count", "" + count));
   }
 

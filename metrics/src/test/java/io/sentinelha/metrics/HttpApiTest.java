@@ -233,7 +233,8 @@ final class HttpApiTest {
   void aTokenFileMayBeSavedByAnyEditorButNotBeGuessable(@TempDir Path folder) throws Exception {
     Optional<Path> file =
         Optional.of(Files.writeString(folder.resolve("token"), "\uFEFF" + TOKEN + "\r\n"));
-    EndpointRequest order = new EndpointRequest("POST", List.of(), Map.of(), "", "bearer " + TOKEN);
+    EndpointRequest order =
+        new EndpointRequest("POST", List.of(), Map.of(), "", "bearer " + TOKEN, "");
 
     assertThat(
             HttpAuthorizer.of(file, CompletableFuture::new)

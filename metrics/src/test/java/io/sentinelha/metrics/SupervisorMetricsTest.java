@@ -217,7 +217,7 @@ final class SupervisorMetricsTest {
   }
 
   private EndpointResponse scrape(String accept) {
-    return metrics.scrape(new EndpointRequest("GET", List.of("metrics"), Map.of(), accept, ""));
+    return metrics.scrape(new EndpointRequest("GET", List.of("metrics"), Map.of(), accept, "", ""));
   }
 
   private List<String> lines() {

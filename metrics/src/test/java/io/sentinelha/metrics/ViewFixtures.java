@@ -40,7 +40,9 @@ final class ViewFixtures {
 
   /** Returns all metrics in the Prometheus text format. */
   static String scrape(SupervisorMetrics metrics) {
-    return metrics.scrape(new EndpointRequest("GET", List.of("metrics"), Map.of(), "", "")).text();
+    return metrics
+        .scrape(new EndpointRequest("GET", List.of("metrics"), Map.of(), "", "", ""))
+        .text();
   }
 
   static SupervisorView of(PrimaryView... masters) {

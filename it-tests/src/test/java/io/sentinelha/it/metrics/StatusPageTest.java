@@ -90,7 +90,12 @@ final class StatusPageTest {
     ServerProcess next = group.awaitFailover(former);
     assertThat(chosen).isEqualTo("127.0.0.1:" + next.port);
     group.primaryIs(next.port);
-    browser.awaitText(".failover", "to " + chosen, "requested by an operator", "voted for");
+    browser.awaitText(
+        ".failover",
+        "to " + chosen,
+        "requested by an operator",
+        "by: the HTTP token at 127.0.0.1:",
+        "voted for");
     group.awaitHealthy(HttpGroup.WAIT_MILLIS);
   }
 

@@ -10,11 +10,15 @@ export const token = {
   forget: () => sessionStorage.removeItem("token"),
 };
 
-export const masterPath = (name, route) => `masters/${encodeURIComponent(name)}/${route}`;
+export const masterPath = (name, route) => `master/=${encodeURIComponent(name)}/${route}`;
+
+/** False if the supervisor has no token that could authorize a command. */
+export let takesCommands = true;
 
 async function request(path, options, bearer = token.get()) {
   const response = await fetch(path, { ...options, headers: bearer ? { Authorization: `Bearer ${bearer}` } : {} });
   if (!response.ok) throw new Error((await response.text()).trim(), { cause: response.status });
+  if (path === "status") takesCommands = response.headers.get("sentinel-takes-commands") !== "no";
   return response;
 }
 

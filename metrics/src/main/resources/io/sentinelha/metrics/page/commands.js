@@ -6,6 +6,8 @@ import { replicasOf } from "./masters.js";
 import { bytes } from "./text.js";
 
 const RESULT_MILLIS = 10_000;
+/** The first word of a RESP error, such as NOGOODSLAVE. */
+const ERROR_CODE = /^[A-Z]{3,} /;
 
 function target({ address, zone, state, lagBytes }) {
   const facts = [zone, state !== "ok" && state, lagBytes !== null && `lag ${bytes(lagBytes)}`].filter(Boolean);
@@ -79,7 +81,7 @@ async function send(name, master, choice) {
       showTokenField(true);
       byId("token").focus();
     }
-    return failure.cause === 401 ? "Wrong token." : `Refused: ${failure.message}`;
+    return failure.cause === 401 ? "Wrong token." : `Refused: ${failure.message.replace(ERROR_CODE, "")}`;
   }
 }
 

@@ -31,11 +31,11 @@ export function stopListening() {
   stream = null;
 }
 
-export function eventsView({ filter }) {
+export function eventsView({ filter, isOffline }) {
   const lines = events
     .filter(({ event, details }) => matches(filter, [event, details]))
     .map(({ timeMillis, event, details }) =>
       element("li", { "data-key": `${timeMillis} ${event} ${details}` }, element("time", time(timeMillis)), element("span", element("b", event), ` ${details}`)),
     );
-  return lines.length > 0 ? element("ol.log", { "aria-label": "Events, newest first" }, lines) : element("p.caption", "No recent events.");
+  return lines.length > 0 ? element("ol.log", { "aria-label": "Events, newest first" }, lines) : element("p.caption", isOffline ? "The events cannot be loaded now." : "No recent events.");
 }

@@ -2,7 +2,7 @@
 
 import { masterPath } from "./api.js";
 import { badge, button, disclosure, element, note, table } from "./dom.js";
-import { bytes, dateAndTime, duration, matches } from "./text.js";
+import { bytes, dateAndTime, duration, matches, time } from "./text.js";
 
 const MAX_RECORDS = 1000;
 const COLUMNS = [
@@ -23,7 +23,7 @@ const CAUSES = {
   ordered: "requested by an operator",
   unseen: "not seen by this supervisor",
   "went-back": "restarted and lost data",
-  "no-term": "a new term was needed",
+  "no-term": "the master had to be confirmed",
   isolated: "no replica could reach it",
   superseded: "the monitor line named its successor",
 };
@@ -84,7 +84,7 @@ function decisions(record) {
   const choice = ({ voter, candidate }) => (candidate === voter ? "itself" : candidate);
   const votes = record.votes.map((vote) => item(vote.voter, vote.candidate ? `voted for ${choice(vote)}` : `gave no vote (${words(vote.state)})`));
   const replicas = record.candidates.map(({ replica, judgement, reason }) => item(replica, `was ${words(judgement)}${reason && `: ${reason}`}`));
-  const elsewhere = record.standing !== "leader" && note("Only the leader records why it chose the replica; 'sentinel explain' merges the records of all supervisors.");
+  const elsewhere = record.to && replicas.length === 0 && note("The leader has not said why it chose this replica; 'sentinel explain' asks it again.");
   return element("div", element("ul", replicas), element("ul", votes), elsewhere);
 }
 
@@ -95,20 +95,31 @@ function timeline(record) {
   return element("ol.log", record.timeline.map(line), record.omitted > 0 && element("li.note", `${record.omitted} entries were omitted.`));
 }
 
+/** When the writes that may be missing were acknowledged. */
+function lossWindow({ certainty, atLeastBytes, missingFrom, missingUntil }) {
+  if ((certainty === "exact" && !atLeastBytes) || !(missingFrom || missingUntil)) return false;
+  const from = missingFrom ? `after ${time(missingFrom)}` : "at any time";
+  return note(`The old master accepted any missing writes ${from}${missingUntil ? ` and before ${time(missingUntil)}` : ", until it failed"}.`);
+}
+
 function explanation(record, began, open) {
   const key = `timeline ${record.id}`;
+  // Beside the leader's proof, a count of unconfirmed bytes would only alarm.
+  const isProven = /^no acknowledged write is lost|Only unconfirmed writes can be missing/.test(record.reason);
   const facts = [
     dateAndTime(began),
     `cause: ${cause(record.cause)}`,
+    record.orderedBy && `by: ${record.orderedBy}`,
     record.outageMillis !== null && `duration: ${duration(record.outageMillis)}`,
     record.leader && `leader: ${named(record, record.leader)}`,
-    record.loss.certainty && `lost writes: ${loss(record.loss.certainty, record.loss.atLeastBytes)}`,
+    !isProven && record.loss.certainty && `lost writes: ${loss(record.loss.certainty, record.loss.atLeastBytes)}`,
   ];
   const change = record.to ? `From ${record.from} to ${record.to}` : record.from;
   return element(
     "div.explanation",
     element("p", outcome(record.outcome), " ", element("b", change), record.reason && `: ${named(record, record.reason)}`),
     note(facts.filter(Boolean).join(" · ")),
+    !isProven && lossWindow(record.loss),
     element("div.columns", chart(record), decisions(record)),
     disclosure(key, open.has(key), "Full timeline"),
     open.has(key) && timeline(record),
@@ -122,7 +133,7 @@ function explained(name, { id, began }, { open, load }) {
 export function lastFailover(name, page) {
   return page.load(masterPath(name, "history?count=2"), ({ items }) => [
     items.length === 0 ? note("None on record.") : explained(name, items[0], page),
-    items.length > 1 && button("link", "filter", { filter: name, view: "failovers" }, "Earlier failovers"),
+    items.length > 1 && button("link", "filter", { filter: `"${name}"`, view: "failovers" }, "Earlier failovers"),
   ]);
 }
 

@@ -1,6 +1,6 @@
 // The table of masters, and the details of an open row.
 
-import { masterPath } from "./api.js";
+import { takesCommands } from "./api.js";
 import { badge, button, disclosure, element, note, table } from "./dom.js";
 import { lastFailover } from "./failovers.js";
 import { STATES, findingItem, isFault, isPrimary, roleOf } from "./problems.js";
@@ -89,31 +89,35 @@ const GUARANTEE = { "in-effect": "in effect", unverified: "in effect as far as c
 
 function guarantee({ health, replicaSet }) {
   const state = element(health.lossless === "not-in-effect" ? "b.short" : "b", GUARANTEE[health.lossless]);
-  const spare = replicaSet ? `. A failover works after ${plural(replicaSet.toleratedFailures, "further failure")}.` : "";
-  return element("p", "Lossless: ", state, spare);
+  const stay = replicaSet?.whyMembersStay ? `. No member can leave, because ${replicaSet.whyMembersStay}` : "";
+  return [
+    element("p", "Lossless: ", state, health.losslessReason && ` (${health.losslessReason})`),
+    replicaSet?.inSync > 0 && element("p", `Replica set: ${replicaSet.inSync} of ${replicaSet.members.length} members in sync${stay}`),
+  ];
 }
 
-function forecast(master, load) {
-  const answer = (isTrue) => element(isTrue ? "b" : "b.short", isTrue ? "yes" : "no");
-  const whatIf = ({ items }) => element("p", `If the master failed now, it ${items[0].headline}.`);
-  const { quorum, "down-after-milliseconds": downAfter, "write-safety": safety } = master.settings;
+function readiness(master) {
+  const { health, forecast, settings } = master;
+  const writable = element(health.writable ? "b" : "b.short", health.writable ? "yes" : "no");
+  const outlook = element(forecast.writable ? "b" : "b.short", forecast.text);
   return [
-    isPrimary(master) ? element("p", "Clients can write: ", answer(master.health.writable)) : element("p", `This group is ${roleOf(master)}.`),
-    element("p", "A failover would work: ", answer(master.health.writableAfterFailover)),
-    Boolean(master.health.lossless) && guarantee(master),
-    master.state === "ok" && load(masterPath(master.name, "what-if"), whatIf),
-    note(`Quorum ${quorum} · down after ${duration(downAfter)} · epoch ${master.epoch}`),
-    note(`Write safety: ${safety}`),
+    isPrimary(master) ? element("p", "Clients can write: ", writable) : element("p", `This group is ${roleOf(master)}.`),
+    master.state === "ok" && element("p", "If the master failed now, ", outlook, "."),
+    Boolean(health.lossless) && guarantee(master),
+    note(`Quorum ${settings.quorum} · down after ${duration(settings["down-after-milliseconds"])} · epoch ${master.epoch}`),
+    note(`Write safety: ${settings["write-safety"]}`),
   ];
 }
 
 function commands({ name, pausedMillis }) {
   const isPaused = pausedMillis !== null;
+  const pause = isPaused && note(`Automatic failover is paused for another ${duration(pausedMillis)}.`);
+  if (!takesCommands) return element("div.buttons", note("This page can only view. For switchovers and pauses, set metrics-token-file."), pause);
   return element(
     "div.buttons",
     button("", "command", { name, command: "switchover" }, "Switch over…"),
     button("", "command", { name, command: isPaused ? "resume" : "pause" }, isPaused ? "Resume failover…" : "Pause failover…"),
-    isPaused && note(`Automatic failover is paused for another ${duration(pausedMillis)}.`),
+    pause,
   );
 }
 
@@ -131,7 +135,7 @@ function details(master, { status, open, load, isSmall }) {
       part("nodes", "Data nodes", element("ul", master.nodes.map((node) => dataNode(node, master)))),
       part("supervisors", "Supervisors", element("ul", [self, ...master.supervisors].map(supervisor))),
       master.proxies?.length > 0 && part("proxies", "Proxies", element("ul", master.proxies.map(proxy))),
-      part("forecast", "Readiness", forecast(master, load)),
+      part("forecast", "Readiness", readiness(master)),
     ),
     part("failover", "Last failover", lastFailover(master.name, { open, load })),
     advice.length > 0 && disclosure(adviceKey, open.has(adviceKey), plural(advice.length, "recommendation")),

@@ -90,6 +90,7 @@ function render() {
   if (!status) return;
   page.isSmall = status.masters.length <= SMALL_FLEET;
   page.isNarrow = narrow.matches;
+  page.isOffline = Boolean(failure);
   const problems = problemsOf(status);
   announce(...headline(status, problems), headlineDetails(problems));
   show(byId("source"), [`Supervisor ${status.id.slice(0, 8)}`, status.zone, status.version].filter(Boolean).join(" · "));

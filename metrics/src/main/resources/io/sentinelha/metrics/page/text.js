@@ -30,8 +30,9 @@ export function dateAndTime(moment) {
 
 export const plural = (count, noun) => `${count} ${noun}${count === 1 ? "" : "s"}`;
 
-/** Whether each word of the filter occurs in one of the values, ignoring case. */
+/** Whether each word of the filter occurs in one of the values, ignoring case. A word in double quotes must be a whole value. */
 export function matches(filter, values) {
-  const text = values.flat(Infinity).join(" ").toLowerCase();
-  return filter.toLowerCase().split(/\s+/).every((word) => text.includes(word));
+  const all = values.flat(Infinity).map((value) => String(value ?? "").toLowerCase());
+  const has = (word) => (/^".+"$/.test(word) ? all.includes(word.slice(1, -1)) : all.some((value) => value.includes(word)));
+  return filter.toLowerCase().split(/\s+/).every(has);
 }

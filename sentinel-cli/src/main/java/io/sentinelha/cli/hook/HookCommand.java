@@ -7,8 +7,10 @@ import io.sentinelha.cli.client.MasterName;
 import io.sentinelha.cli.client.Poll;
 import io.sentinelha.cli.client.Progress;
 import io.sentinelha.cli.client.SupervisorClient;
+import io.sentinelha.cli.client.SupervisorReply;
 import io.sentinelha.cli.control.StopWait;
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.TextValidator;
 import io.sentinelha.core.lifecycle.NodeFiles;
 import io.sentinelha.resp.lines.IoReason;
 import java.io.IOException;
@@ -38,6 +40,7 @@ public final class HookCommand {
 
   private static final Duration POLL = Duration.ofMillis(250);
 
+  private static final Duration VERDICT_TIMEOUT = Duration.ofMillis(500);
   private static final List<String> NO_OPTIONS = List.of();
 
   abstract static class Hook extends ClientCommand {
@@ -296,7 +299,27 @@ public final class HookCommand {
             "%s is no node of %s: give --node as 'sentinel status' shows it"
                 .formatted(node, master.get()));
       }
-      return Optional.of(node + " can stop.");
+      return Optional.of(
+          result
+              .witness()
+              .flatMap(this::harm)
+              .map(why -> node + " stops now, because no wait would help. Writes will stop: " + why)
+              .orElse(node + " can stop."));
+    }
+
+    /** The verdict that {@code status} shows. A no comes at once, and only a yes needs a proof. */
+    private Optional<String> harm(SupervisorClient supervisor) {
+      try {
+        Map<String, Object> verdict =
+            SupervisorReply.pairs(
+                supervisor
+                    .request(VERDICT_TIMEOUT, List.of("CAN-STOP", master.get(), node))
+                    .items());
+        return Optional.of(TextValidator.visible(String.valueOf(verdict.get("reason"))))
+            .filter(_ -> "no".equals(verdict.get("verdict")));
+      } catch (CommandFailedException e) {
+        return Optional.empty();
+      }
     }
 
     private String consequence() {

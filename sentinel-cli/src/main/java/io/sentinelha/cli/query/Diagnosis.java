@@ -8,7 +8,6 @@ import io.sentinelha.cli.query.GroupStatusReplies.SupervisorMasterView;
 import io.sentinelha.core.status.Finding;
 import io.sentinelha.core.status.Finding.Severity;
 import io.sentinelha.core.status.FindingCode;
-import io.sentinelha.core.status.Remedy;
 import io.sentinelha.core.status.RemedyCommands;
 import io.sentinelha.core.status.RoughDuration;
 import io.sentinelha.core.status.ShellCommand;
@@ -112,7 +111,8 @@ final class Diagnosis {
       for (ReportedFinding finding : view.master().findings()) {
         if (isExplainedByItsSubject(finding, views)
             || LosslessLine.isVerified(finding, reports)
-            || (isCompared && finding.is(FindingCode.DISAGREEMENT))) {
+            || (isCompared && finding.is(FindingCode.DISAGREEMENT))
+            || (views.size() > 1 && finding.is(FindingCode.SETTINGS_DIFFER))) {
           continue;
         }
         String key = finding.code() + " " + finding.subject();
@@ -170,19 +170,10 @@ final class Diagnosis {
   }
 
   private void settingDiffers(String name, String key, String values, String supervisor) {
-    Remedy remedy =
-        Remedy.of("choose one VALUE: ")
-            .then(
-                ShellCommand.of(
-                        "sentinel", "set", "--all", RemedyCommands.nameArgument(name), key, "VALUE")
-                    .withConnection(connection.to(supervisor)));
-    // Supervisors would undo each other's settings on the servers, and any of them may lead.
-    Severity severity = key.equals("write-safety") ? Severity.WARNING : Severity.ADVICE;
-    add(
-        name,
-        FindingCode.SETTINGS_DIFFER
-            .advice(key + " differs: " + values, remedy)
-            .withSeverity(severity));
+    ShellCommand setAll =
+        ShellCommand.of("sentinel", "set", "--all", RemedyCommands.nameArgument(name), key, "VALUE")
+            .withConnection(connection.to(supervisor));
+    add(name, Disagreement.ofSetting(key, values, setAll));
   }
 
   /** Supervisors may know one dual-stack server by different addresses. */

@@ -98,7 +98,7 @@ final class ExplanationFormatter {
         out.println(name + result + named(reason));
       }
       case "kept" ->
-          out.println(name + " keeps its master " + end.account().from() + ", in a new term");
+          out.println(name + " keeps its master " + end.account().from() + " after an election");
       case "interrupted" ->
           out.println(name + ": the end of the failover was not observed: " + reason);
       case STAYED ->
@@ -109,6 +109,9 @@ final class ExplanationFormatter {
     out.println(
         "  when    " + FailoverHistory.began(main.account().json()) + " (" + all.id() + ")");
     out.println("  cause   " + cause());
+    if (!main.account().orderedBy().isEmpty()) {
+      out.println("  by      " + main.account().orderedBy());
+    }
     String leader = leader();
     if (!end.account().outcome().equals(STAYED)) {
       out.println("  leader  " + (leader.isEmpty() ? "not known" : leader));

@@ -21,6 +21,7 @@ record FailoverRecord(
     String supervisor,
     String standing,
     String cause,
+    String orderedBy,
     String outcome,
     String reason,
     String from,

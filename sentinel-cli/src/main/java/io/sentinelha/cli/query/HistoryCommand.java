@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -47,6 +48,11 @@ public final class HistoryCommand extends ClientCommand {
       description = "Maximum entries per master (default: ${DEFAULT-VALUE}).")
   private int count = 20;
 
+  @Option(
+      names = "--all",
+      description = "Also list the elections in which a lossless group kept its master.")
+  private boolean all;
+
   @Override
   public Integer call() {
     Optional<String> master = filter.get();
@@ -57,26 +63,29 @@ public final class HistoryCommand extends ClientCommand {
     Map<String, List<Map<String, String>>> own = new LinkedHashMap<>();
     try (SupervisorConnection session = target.open()) {
       for (String name : names) {
-        own.put(
-            name,
-            session.request(List.of("HISTORY", name, "COUNT", Integer.toString(count))).maps());
+        own.put(name, session.request(request(name)).maps());
       }
     }
-    List<List<Map<String, String>>> lists = PeerHistories.merge(target, own, count);
+    List<List<Map<String, String>>> lists = PeerHistories.merge(target, own, this::request);
     PrintWriter out = out();
     if (wantsJson()) {
       ResultPrinter.json(out, "FailoverList", newestFirst(lists));
       return 0;
     }
     CurrentOutages.at(target, master, spec).print(out, hasColours());
-    List<Map<String, String>> all =
+    List<Map<String, String>> entries =
         newestFirst(lists.stream().map(HistoryCommand::rivalsByEpoch).toList());
-    if (all.isEmpty()) {
+    if (entries.isEmpty()) {
       out.println("no failovers on record");
     } else {
-      new HistoryFormatter(out, Terminal.current()).print(all);
+      new HistoryFormatter(out, Terminal.current()).print(entries);
     }
     return 0;
+  }
+
+  private List<String> request(String name) {
+    Stream<String> words = Stream.of("HISTORY", name, "COUNT", Integer.toString(count));
+    return Stream.concat(words, Stream.of("ALL").filter(_ -> all)).toList();
   }
 
   /**

@@ -8,10 +8,12 @@ import java.io.StringWriter;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** Prints failovers as a table or, if that does not fit the terminal, as one paragraph each. */
 record HistoryFormatter(PrintWriter out, Terminal terminal) {
 
+  private static final String ORDERED_BY = "ordered-by";
   private static final List<String> COLUMNS =
       List.of(
           "id began outcome cause old-address new-address outage-ms loss lost-bytes-at-least standing reason"
@@ -19,7 +21,10 @@ record HistoryFormatter(PrintWriter out, Terminal terminal) {
 
   void print(List<Map<String, String>> entries) {
     StringWriter table = new StringWriter();
-    ResultPrinter.table(new PrintWriter(table), COLUMNS, entries);
+    boolean hasOrders = entries.stream().anyMatch(entry -> entry.containsKey(ORDERED_BY));
+    List<String> columns =
+        Stream.concat(COLUMNS.stream(), Stream.of(ORDERED_BY).filter(_ -> hasOrders)).toList();
+    ResultPrinter.table(new PrintWriter(table), columns, entries);
     if (table.toString().lines().allMatch(line -> line.length() <= terminal.width())) {
       table.toString().lines().forEach(out::println);
     } else {
@@ -35,6 +40,7 @@ record HistoryFormatter(PrintWriter out, Terminal terminal) {
     String outage = field.apply("outage-ms");
     line("master", field.apply("old-address") + (to.isEmpty() ? "" : " -> " + to));
     line("cause", field.apply("cause"));
+    line("by", field.apply(ORDERED_BY));
     line("outage", outage.isEmpty() ? "" : outage + " ms");
     line("lost", loss(field.apply("loss"), field.apply("lost-bytes-at-least")));
     line("reason", field.apply("reason"));

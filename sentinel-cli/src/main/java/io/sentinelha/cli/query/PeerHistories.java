@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -37,7 +38,9 @@ final class PeerHistories {
    * Takes one supervisor's entries by the master's name. A peer that does not answer is left out.
    */
   static List<List<Map<String, String>>> merge(
-      SupervisorClient target, Map<String, List<Map<String, String>>> own, int count) {
+      SupervisorClient target,
+      Map<String, List<Map<String, String>>> own,
+      Function<String, List<String>> request) {
     Map<String, List<String>> namesByPeer = new TreeMap<>();
     Map<String, SupervisorClient> peers = new HashMap<>();
     own.forEach((name, entries) -> {
@@ -49,7 +52,7 @@ final class PeerHistories {
     });
     Map<String, List<Map<String, String>>> byId = new HashMap<>();
     peers.forEach((address, peer) ->
-        fetch(peer, namesByPeer.getOrDefault(address, List.of()), count)
+        fetch(peer, namesByPeer.getOrDefault(address, List.of()), request)
             .forEach(entry ->
                 byId.computeIfAbsent(entry.getOrDefault("id", ""), any -> new ArrayList<>())
                     .add(entry)));
@@ -96,12 +99,11 @@ final class PeerHistories {
   }
 
   private static List<Map<String, String>> fetch(
-      SupervisorClient peer, List<String> names, int count) {
+      SupervisorClient peer, List<String> names, Function<String, List<String>> request) {
     List<Map<String, String>> entries = new ArrayList<>();
     try (SupervisorConnection session = peer.open()) {
       for (String name : names) {
-        entries.addAll(
-            session.request(List.of("HISTORY", name, "COUNT", Integer.toString(count))).maps());
+        entries.addAll(session.request(request.apply(name)).maps());
       }
       return entries;
     } catch (CommandFailedException e) {

@@ -28,7 +28,7 @@ public enum StandardUser {
   NODE(
       "",
       "+sentinel|start-role +sentinel|prepare-stop +sentinel|failover +sentinel|sentinels"
-          + " +sentinel|myid"),
+          + " +sentinel|myid +sentinel|can-stop"),
   PROXY(
       "&__sentinel__:barrier +ping +info +command +script|load +client|unblock +publish +wait",
       "&* +hello +subscribe +sentinel|proxy +sentinel|myid +sentinel|sentinels +sentinel|master"

@@ -119,18 +119,20 @@ record DiagnosticCommands(Overview overview) {
                         "ERR No such node in this master's group; 'sentinel status' lists them")));
   }
 
-  /** SENTINEL HISTORY name [COUNT n]. */
+  /** SENTINEL HISTORY name [COUNT n] [ALL]. */
   void history(CommandCall call) {
     Args request = call.args();
-    boolean counted = request.count() == 5 && request.is(3, "count");
-    if (request.count() != 3 && !counted) {
+    boolean all = request.count() > 3 && request.is(request.count() - 1, "all");
+    int given = request.count() - (all ? 1 : 0);
+    boolean counted = given == 5 && request.is(3, "count");
+    if (given != 3 && !counted) {
       throw CommandError.SYNTAX;
     }
     long count = counted ? request.integer(4).orElse(0) : DEFAULT_HISTORY;
     if (count < 1 || count > 1_000) {
       throw CommandError.of("ERR COUNT must be a number from 1 to 1000");
     }
-    write(call.reply(), overview.history(name(call), (int) count));
+    write(call.reply(), overview.history(name(call), (int) count, all));
   }
 
   /** SENTINEL EXPLAIN name [id]. */

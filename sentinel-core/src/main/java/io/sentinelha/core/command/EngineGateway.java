@@ -18,4 +18,16 @@ public interface EngineGateway {
 
   /** Submits an event that has no reply. */
   void post(Event event);
+
+  /** Like {@link #submit}, but runs {@code withdraw} first if the request is refused. */
+  default void order(Runnable withdraw, LongFunction<Event> event, Consumer<EngineReply> then) {
+    submit(
+        event,
+        reply -> {
+          if (reply instanceof EngineReply.Refused) {
+            withdraw.run();
+          }
+          then.accept(reply);
+        });
+  }
 }

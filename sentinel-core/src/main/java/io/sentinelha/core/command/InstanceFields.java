@@ -7,6 +7,7 @@ import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PeerView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.core.engine.WriteSafety;
 import io.sentinelha.resp.ReplyBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,6 +64,9 @@ final class InstanceFields {
           fields.add("failover-paused-reason", restraint.reason());
         });
     master.proxies().rule().ifPresent(_ -> fields.add("proxy-confirms-writes", 1));
+    if (settings.writeSafety() != WriteSafety.UNSET) {
+      fields.add("write-safety", settings.writeSafety().wireName());
+    }
     more.forEach(fields::add);
     fields.writeTo(reply);
   }

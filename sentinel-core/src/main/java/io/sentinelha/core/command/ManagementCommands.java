@@ -13,6 +13,7 @@ import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.core.engine.TextValidator;
 import io.sentinelha.core.engine.TunablePeriod;
 import io.sentinelha.core.engine.failover.FailoverPauses;
+import io.sentinelha.core.status.Overview;
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.ByteText;
 import io.sentinelha.resp.Bytes;
@@ -37,7 +38,8 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** The SENTINEL subcommands that go through the engine, and PUBLISH of peers' hello messages. */
-record ManagementCommands(Supplier<SupervisorView> view, EngineGateway engine, ProcessAccess host) {
+record ManagementCommands(
+    Supplier<SupervisorView> view, EngineGateway engine, ProcessAccess host, Overview overview) {
 
   private static final int HIGHEST_PORT = 65_535;
   static final long SWITCHOVER_MILLIS = 10_000;
@@ -57,6 +59,15 @@ record ManagementCommands(Supplier<SupervisorView> view, EngineGateway engine, P
       CommandCall call, LongFunction<Event> event, BiConsumer<ReplyBuffer, EngineReply> writer) {
     DeferredReply later = call.defer();
     engine.submit(event, answer -> later.complete(reply -> writer.accept(reply, answer)));
+  }
+
+  /** Submits a change of the master, whose record will name the client. */
+  private void order(CommandCall call, LongFunction<Event> event) {
+    DeferredReply later = call.defer();
+    engine.order(
+        overview.onOrder(call.args().text(2), CommandLog.sender(call)),
+        event,
+        answer -> later.complete(reply -> write(reply, answer)));
   }
 
   private static void write(ReplyBuffer reply, EngineReply answer) {
@@ -190,12 +201,12 @@ record ManagementCommands(Supplier<SupervisorView> view, EngineGateway engine, P
     Args request = call.args();
     String name = request.text(2);
     if (request.count() == 3) {
-      submit(call, id -> new Event.ForceFailover(id, name));
+      order(call, id -> new Event.ForceFailover(id, name));
     } else if (request.count() == 4 && request.is(3, "coordinated")) {
-      submit(call, id -> new Event.HandOver(id, name));
+      order(call, id -> new Event.HandOver(id, name));
     } else if (request.count() == 6 && request.is(3, "keep")) {
       Endpoint node = address(request, 4);
-      submit(call, id -> new Event.KeepCopy(id, name, node));
+      order(call, id -> new Event.KeepCopy(id, name, node));
     } else {
       throw CommandError.of("ERR wrong number of arguments for 'sentinel|failover' command");
     }
@@ -233,7 +244,7 @@ record ManagementCommands(Supplier<SupervisorView> view, EngineGateway engine, P
     }
     Optional<Endpoint> wanted = to;
     long millis = timeout;
-    submit(call, id -> new Event.Switchover(id, name, wanted, millis));
+    order(call, id -> new Event.Switchover(id, name, wanted, millis));
   }
 
   /** An operator's PAUSE has no STAMP; one forwarded by a peer has. */

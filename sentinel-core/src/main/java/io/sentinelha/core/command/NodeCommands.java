@@ -243,7 +243,7 @@ final class NodeCommands {
     NodeAnswer answer = stop.answer(verdict.get(), request.waitedMillis);
     stopRequests.put(before.name(), stop.requestsAfter(answer));
     return answer.kind() == NodeAnswer.Kind.SWITCHOVER
-        ? switchOver(before.name(), stop.switchoverTarget())
+        ? switchOver(before.name(), stop.switchoverTarget(), self.get().address())
         : CompletableFuture.completedFuture(answer);
   }
 
@@ -251,9 +251,11 @@ final class NodeCommands {
    * If its switchover fails, this supervisor lets the master stop. The master needs a majority of
    * such answers, so another supervisor tries first.
    */
-  private CompletableFuture<NodeAnswer> switchOver(String name, Optional<Endpoint> target) {
+  private CompletableFuture<NodeAnswer> switchOver(
+      String name, Optional<Endpoint> target, Endpoint stopping) {
     CompletableFuture<EngineReply> end = new CompletableFuture<>();
-    engine.submit(
+    engine.order(
+        overview.onOrder(name, "the stop hook of " + stopping),
         id -> new Event.Switchover(id, name, target, ManagementCommands.SWITCHOVER_MILLIS),
         end::complete);
     return end.thenApply(reply -> {

@@ -32,7 +32,7 @@ public record SentinelCommands(
   void register(CommandRegistry registry) {
     InspectionCommands inspection = new InspectionCommands(view, clock, host);
     DiagnosticCommands diagnostics = new DiagnosticCommands(overview);
-    ManagementCommands management = new ManagementCommands(view, engine, host);
+    ManagementCommands management = new ManagementCommands(view, engine, host, overview);
     NodeCommands nodes = new NodeCommands(overview, engine, clock);
     RemovalCommands removals = new RemovalCommands(view, management, membership);
     registry

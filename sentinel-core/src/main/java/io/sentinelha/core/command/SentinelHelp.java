@@ -22,7 +22,7 @@ final class SentinelHelp {
           "    List the other supervisors that monitor the master.",
           "CKQUORUM <name>",
           "    Check that enough supervisors are reachable for the quorum and an election.",
-          "HISTORY <name> [COUNT <n>]",
+          "HISTORY <name> [COUNT <n>] [ALL]",
           "    List the recent failovers of a master, newest first.",
           "EXPLAIN <name> [<id>]",
           "    Return the record of a failover as JSON; by default the latest.",

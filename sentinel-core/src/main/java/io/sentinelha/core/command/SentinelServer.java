@@ -55,6 +55,7 @@ public final class SentinelServer extends CommandServer {
             throw STUCK;
           }
           outsiders.ifPresent(guard -> guard.check(call));
+          CommandLog.note(call);
           super.handle(call);
         }
 

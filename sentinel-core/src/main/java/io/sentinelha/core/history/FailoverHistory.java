@@ -9,6 +9,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +46,7 @@ public final class FailoverHistory implements AutoCloseable {
     public static final Bounds DEFAULT = new Bounds(100, 1_000, 4L << 20);
   }
 
-  private record PendingRecord(Account account, long offset) {}
+  private record PendingRecord(Account account, long offset, Optional<String> orderedBy) {}
 
   private static final Logger log = LoggerFactory.getLogger("sentinel");
 
@@ -58,6 +61,10 @@ public final class FailoverHistory implements AutoCloseable {
   /** Version 2 added the certainty of a loss; see {@link HistoryV1Upgrade}. */
   private static final int VERSION = 2;
 
+  /** Re-elections have a further fifth of each limit, so that they push no failover out. */
+  private static final int REELECTION_SHARE = 5;
+
+  private final PendingOrders orders = new PendingOrders();
   private final HistoryFile file;
   private final LongSupplier offset;
   private final Bounds bounds;
@@ -128,19 +135,29 @@ public final class FailoverHistory implements AutoCloseable {
 
   /** Adds a record, replacing an earlier one of the same attempt. Does not block. */
   public synchronized void submit(Account account) {
-    waiting.put(account.id(), new PendingRecord(account, offset.getAsLong()));
+    Optional<String> orderedBy =
+        orders
+            .take(account)
+            .or(() ->
+                Optional.ofNullable(waiting.get(account.id())).flatMap(PendingRecord::orderedBy));
+    waiting.put(account.id(), new PendingRecord(account, offset.getAsLong(), orderedBy));
     writer.request(WRITE_DELAY_MILLIS);
   }
 
+  /** Notes who asks for a change of this master. The result must be run if that is refused. */
+  public Runnable expectOrder(String master, String who) {
+    return orders.add(master, who);
+  }
+
   /**
-   * Takes the cause of an attempt from a peer's record of it, if that peer started the attempt and
-   * this supervisor saw no cause.
+   * Completes a record from a peer's, if that peer started the attempt. Only it knows the cause of
+   * a switchover, who ordered it, and why it chose the replica.
    *
-   * @return whether the peer's record had the cause
+   * @return whether the peer's record was the final one of the initiator
    */
-  public boolean adoptCause(String id, String peerRecord) {
-    Optional<String> cause = causeSeenByInitiator(id, peerRecord);
-    if (cause.isEmpty()) {
+  public boolean adopt(String id, String peerRecord) {
+    Optional<JsonNode> initiators = ofInitiator(id, peerRecord);
+    if (initiators.isEmpty()) {
       return false;
     }
     rendered(Integer.MAX_VALUE);
@@ -148,16 +165,16 @@ public final class FailoverHistory implements AutoCloseable {
     try {
       int at = lastOf(id);
       if (at >= 0) {
-        entries.set(at, entries.get(at).withKnownCause(cause.get()));
+        entries.set(at, entries.get(at).completedBy(initiators.get()));
       }
     } finally {
       rendering.unlock();
     }
     writer.request(WRITE_DELAY_MILLIS);
-    return true;
+    return !initiators.get().path("outcome").asString("").equals(FailoverHistoryEntry.UNDER_WAY);
   }
 
-  private static Optional<String> causeSeenByInitiator(String id, String peerRecord) {
+  private static Optional<JsonNode> ofInitiator(String id, String peerRecord) {
     try {
       JsonNode json = new JsonMapper().readTree(peerRecord);
       // A candidate that lost may have had another reason than the leader.
@@ -166,31 +183,39 @@ public final class FailoverHistory implements AutoCloseable {
               || (json.path("standing").asString("").equals("candidate")
                   && json.path("outcome").asString("").equals("aborted")
                   && !json.path("leader").isString());
-      if (!isInitiator || !json.path("id").asString("").equals(id)) {
-        return Optional.empty();
-      }
-      String cause = json.path("cause").asString("");
-      return cause.matches("[a-z-]{1,30}") ? Optional.of(cause) : Optional.empty();
+      return Optional.of(json).filter(_ -> isInitiator && json.path("id").asString("").equals(id));
     } catch (JacksonException e) {
       return Optional.empty(); // Not a record, such as the empty reply of a peer without one.
     }
   }
 
   /** Summaries of one master's last attempts, the newest first. */
-  public List<Map<String, String>> list(String master, int count) {
-    return of(master).limit(count).map(FailoverHistoryEntry::summary).toList();
+  public List<Map<String, String>> list(String master, int count, boolean withReelections) {
+    return of(master)
+        .filter(entry -> withReelections || !entry.isReelection())
+        .limit(count)
+        .map(FailoverHistoryEntry::summary)
+        .toList();
   }
 
-  /** Summaries of the last attempts of all masters, the newest first, each with its master. */
-  public List<Map<String, String>> list(int count) {
-    return newestFirst().limit(count).map(FailoverHistoryEntry::summaryWithMaster).toList();
+  /** The same for all masters, each with its master. */
+  public List<Map<String, String>> list(int count, boolean withReelections) {
+    return newestFirst()
+        .filter(entry -> withReelections || !entry.isReelection())
+        .limit(count)
+        .map(FailoverHistoryEntry::summaryWithMaster)
+        .toList();
   }
 
-  /** One record as JSON, by its id or its epoch; without either, the newest. */
+  /**
+   * One record as JSON, by its id or its epoch; without either, the newest, preferably no
+   * re-election.
+   */
   public Optional<String> json(String master, Optional<String> id) {
     return of(master)
         .filter(
             e -> id.isEmpty() || e.id().equals(id.get()) || e.id().equals(master + ":" + id.get()))
+        .sorted(Comparator.comparing(entry -> id.isEmpty() && entry.isReelection()))
         .map(FailoverHistoryEntry::json)
         .findFirst();
   }
@@ -243,16 +268,17 @@ public final class FailoverHistory implements AutoCloseable {
       FailoverHistoryEntry old = entries.get(at);
       ObjectNode update = new FailoverRecordJson(pending.offset()).write(account);
       if (old.isContinuedBy(update)) {
-        entries.set(at, old.continuedBy(update, pending.offset()).withKnownCause(old.cause()));
+        entries.set(at, old.continuedBy(update, pending.offset()).completedBy(old.tree()));
         return;
       }
       at = -1; // A different attempt in the same epoch.
     }
     long when = at >= 0 ? entries.get(at).offset() : pending.offset();
     ObjectNode json = new FailoverRecordJson(when).write(account);
+    pending.orderedBy().ifPresent(who -> json.put(FailoverHistoryEntry.ORDERED_BY, who));
     FailoverHistoryEntry entry = FailoverHistoryEntry.of(json, when, Optional.empty());
     if (at >= 0) {
-      entries.set(at, entry.withKnownCause(entries.get(at).cause()));
+      entries.set(at, entry.completedBy(entries.get(at).tree()));
     } else {
       entries.add(entry);
     }
@@ -267,22 +293,32 @@ public final class FailoverHistory implements AutoCloseable {
   }
 
   private void trim() {
-    Map<String, Integer> counts = new LinkedHashMap<>();
-    entries.forEach(e -> counts.merge(e.master(), 1, Integer::sum));
-    entries.removeIf(e -> {
-      boolean tooMany = counts.getOrDefault(e.master(), 0) > bounds.perMaster();
-      if (tooMany) {
-        counts.merge(e.master(), -1, Integer::sum);
+    trim(false, bounds);
+    trim(
+        true,
+        new Bounds(
+            bounds.perMaster() / REELECTION_SHARE,
+            bounds.overall() / REELECTION_SHARE,
+            bounds.bytes() / REELECTION_SHARE));
+  }
+
+  /** Keeps the newest records of one kind. */
+  private void trim(boolean reelections, Bounds limits) {
+    Map<String, Integer> counts = new HashMap<>();
+    int count = 0;
+    long bytes = 0;
+    for (Iterator<FailoverHistoryEntry> older = entries.reversed().iterator(); older.hasNext(); ) {
+      FailoverHistoryEntry entry = older.next();
+      if (entry.isReelection() != reelections) {
+        continue;
       }
-      return tooMany;
-    });
-    long bytes = entries.stream().mapToLong(e -> e.json().length()).sum();
-    int count = entries.size();
-    int gone = 0;
-    while (gone < count && (count - gone > bounds.overall() || bytes > bounds.bytes())) {
-      bytes -= entries.get(gone++).json().length();
+      boolean isKept = counts.merge(entry.master(), 1, Integer::sum) <= limits.perMaster();
+      count += isKept ? 1 : 0;
+      bytes += isKept ? entry.json().length() : 0;
+      if (!isKept || count > limits.overall() || bytes > limits.bytes()) {
+        older.remove();
+      }
     }
-    entries.subList(0, gone).clear();
   }
 
   private void save() {

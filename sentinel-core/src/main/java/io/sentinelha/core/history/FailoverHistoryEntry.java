@@ -30,7 +30,9 @@ record FailoverHistoryEntry(
   /** The cause in the record of a supervisor that did not see the master fail. */
   static final String UNSEEN = "unseen";
 
-  private static final String UNDER_WAY = "under-way";
+  static final String ORDERED_BY = "orderedBy";
+
+  static final String UNDER_WAY = "under-way";
 
   static FailoverHistoryEntry of(ObjectNode json, long offset, Optional<ObjectNode> earlier) {
     String id = text(json.path("id"));
@@ -65,16 +67,36 @@ record FailoverHistoryEntry(
     return fields;
   }
 
-  String cause() {
-    return summary.getOrDefault("cause", "");
+  /** Whether a lossless group has only confirmed its master, as it does whenever a server joins. */
+  boolean isReelection() {
+    String cause = summary.getOrDefault("cause", "");
+    String outcome = summary.getOrDefault("outcome", "");
+    return cause.equals("no-term")
+        ? !outcome.equals("switched")
+        : cause.equals(UNSEEN) && outcome.equals("kept");
   }
 
-  /** A copy with this cause, unless it has one of its own. */
-  FailoverHistoryEntry withKnownCause(String known) {
-    if (!cause().equals(UNSEEN) || known.equals(UNSEEN)) {
-      return this;
+  ObjectNode tree() {
+    return new JsonMapper().readValue(json, ObjectNode.class);
+  }
+
+  /** A copy that also has what only the initiator of the attempt has recorded. */
+  FailoverHistoryEntry completedBy(JsonNode other) {
+    ObjectNode whole = tree();
+    String cause = other.path("cause").asString("");
+    if (whole.path("cause").asString("").equals(UNSEEN) && cause.matches("[a-z-]{1,30}")) {
+      whole.put("cause", cause);
     }
-    ObjectNode whole = new JsonMapper().readValue(json, ObjectNode.class).put("cause", known);
+    if (!whole.has(ORDERED_BY) && other.path(ORDERED_BY).isString()) {
+      whole.set(ORDERED_BY, other.path(ORDERED_BY));
+    }
+    if (whole.path("candidates").isEmpty() && other.path("candidates").isArray()) {
+      whole.set("candidates", other.path("candidates"));
+    }
+    if (whole.path("reason").asString("").isEmpty()
+        && whole.path("outcome").equals(other.path("outcome"))) {
+      whole.put("reason", other.path("reason").asString(""));
+    }
     return of(whole, offset, earlier);
   }
 
@@ -128,6 +150,7 @@ record FailoverHistoryEntry(
         .forEach(phase -> fields.put(phase.getKey() + "-ms", text(phase.getValue())));
     fields.put("loss", json.path("loss").path("certainty").asString(""));
     fields.put("lost-bytes-at-least", json.path("loss").path("atLeastBytes").asString(""));
+    json.path(ORDERED_BY).stringValueOpt().ifPresent(who -> fields.put("ordered-by", who));
     return Collections.unmodifiableMap(fields);
   }
 

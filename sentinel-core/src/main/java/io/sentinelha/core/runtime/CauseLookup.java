@@ -18,8 +18,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Asks the peers for the cause of a failover that this supervisor did not see coming, such as a
- * switchover. Neither a vote request nor a hello message has a field for it.
+ * Asks the peers what only the leader of a failover knows, such as the cause of a switchover and
+ * the reason for its choice. Neither a vote request nor a hello message has a field for those.
  */
 final class CauseLookup implements AutoCloseable {
 
@@ -48,7 +48,10 @@ final class CauseLookup implements AutoCloseable {
 
   /** Call it after the record was added to the history. Does not block. */
   void recorded(Account account) {
-    if (account.cause() == Account.Cause.UNSEEN && account.outcome() != Account.Outcome.UNDER_WAY) {
+    boolean isIncomplete =
+        account.cause() == Account.Cause.UNSEEN
+            || (account.outcome() == Account.Outcome.SWITCHED && account.verdicts().isEmpty());
+    if (isIncomplete && account.outcome() != Account.Outcome.UNDER_WAY) {
       thread.execute(() -> {
         if (wanted.add(account.id())) {
           // Not yet: the leader may hold the clients' writes until the peers have replied.
@@ -84,7 +87,7 @@ final class CauseLookup implements AutoCloseable {
   }
 
   private void answered(String id, Optional<List<String>> reply) {
-    if (reply.isPresent() && history.adoptCause(id, String.join("", reply.get()))) {
+    if (reply.isPresent() && history.adopt(id, String.join("", reply.get()))) {
       wanted.remove(id);
     }
   }

@@ -4,21 +4,33 @@ import io.sentinelha.core.command.EngineGateway;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.EngineReply;
 import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.TextValidator;
 import io.sentinelha.core.engine.switchover.SwitchoverPlan;
 import io.sentinelha.core.engine.switchover.TargetRequest;
 import io.sentinelha.core.engine.switchover.Waiver;
 import io.sentinelha.core.status.Controls;
+import io.sentinelha.core.status.Overview;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Submits the HTTP API's switchover, failover and pause requests to the engine. */
-record EngineControls(EngineGateway engine, SwitchoverPlanner planner) implements Controls {
+record EngineControls(
+    EngineGateway engine, SwitchoverPlanner planner, Overview overview, String who)
+    implements Controls {
+  private static final Logger log = LoggerFactory.getLogger("sentinel");
+
+  @Override
+  public Controls from(String sender) {
+    return new EngineControls(engine, planner, overview, sender);
+  }
 
   @Override
   public CompletableFuture<Optional<String>> switchover(
       String name, Optional<Endpoint> to, long timeoutMillis) {
-    return submit(id -> new Event.Switchover(id, name, to, timeoutMillis));
+    return order("a switchover", name, id -> new Event.Switchover(id, name, to, timeoutMillis));
   }
 
   @Override
@@ -43,18 +55,29 @@ record EngineControls(EngineGateway engine, SwitchoverPlanner planner) implement
 
   @Override
   public CompletableFuture<Optional<String>> failover(String name) {
-    return submit(id -> new Event.ForceFailover(id, name));
+    return order("a failover", name, id -> new Event.ForceFailover(id, name));
   }
 
   @Override
   public CompletableFuture<Optional<String>> pause(String name, long millis) {
     long wall = System.currentTimeMillis();
-    return submit(id -> new Event.PauseFailovers(id, name, millis, wall, 0, ""));
+    return submit(
+        millis > 0 ? "a pause" : "the end of a pause",
+        name,
+        () -> {},
+        id -> new Event.PauseFailovers(id, name, millis, wall, 0, ""));
   }
 
-  private CompletableFuture<Optional<String>> submit(LongFunction<Event> event) {
+  private CompletableFuture<Optional<String>> order(
+      String what, String name, LongFunction<Event> event) {
+    return submit(what, name, overview.onOrder(name, who), event);
+  }
+
+  private CompletableFuture<Optional<String>> submit(
+      String what, String name, Runnable withdraw, LongFunction<Event> event) {
+    log.info("Received a request for {} of {} from {}", what, TextValidator.printable(name), who);
     CompletableFuture<Optional<String>> end = new CompletableFuture<>();
-    engine.submit(event, reply -> end.complete(refusal(reply)));
+    engine.order(withdraw, event, reply -> end.complete(refusal(reply)));
     return end;
   }
 

@@ -165,7 +165,7 @@ final class HealthProbe {
             .toArray(CompletableFuture<?>[]::new));
   }
 
-  private <T> CompletableFuture<Map<Endpoint, T>> ask(
+  <T> CompletableFuture<Map<Endpoint, T>> ask(
       Stream<Endpoint> targets,
       List<String> command,
       long maxAgeMillis,

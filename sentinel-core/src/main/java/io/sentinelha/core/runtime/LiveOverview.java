@@ -17,6 +17,7 @@ import io.sentinelha.core.status.Observations;
 import io.sentinelha.core.status.Overview;
 import io.sentinelha.core.status.Precheck;
 import io.sentinelha.core.status.ProxyHealth;
+import io.sentinelha.core.status.RemedyCommands;
 import io.sentinelha.core.status.health.GroupReadings;
 import io.sentinelha.core.status.health.HealthChecks;
 import io.sentinelha.core.status.health.StartWaits;
@@ -73,6 +74,7 @@ final class LiveOverview implements Overview, AutoCloseable {
   private final ProcessObserver process;
   private final Supplier<NodeProbe> probe;
   private final HealthProbe healthProbe;
+  private final PeerSettings peerSettings;
   private final DriftProbe drift;
   final WritePathProbe writePath;
   private final AtomicLong sweepsUntil = new AtomicLong();
@@ -94,6 +96,7 @@ final class LiveOverview implements Overview, AutoCloseable {
     this.history = history;
     this.process = process;
     this.healthProbe = new HealthProbe(probe, clock);
+    this.peerSettings = new PeerSettings(healthProbe);
     this.drift = new DriftProbe(this::askForDrift, clock);
     this.probe = probe;
     this.writePath =
@@ -102,7 +105,7 @@ final class LiveOverview implements Overview, AutoCloseable {
 
   /** The settings that are read for the comparison also show when a node's TLS has changed. */
   private CompletableFuture<Answer<List<String>>> askForDrift(NodeView node, List<String> command) {
-    boolean isAwaited = view().primaries().size() <= MAX_REFRESHED;
+    boolean isAwaited = isSmall(view());
     CompletableFuture<Answer<List<String>>> reply = probe.get().ask(node, command);
     return command.get(0).equals("CONFIG")
         ? reply.thenCompose(answer ->
@@ -190,6 +193,8 @@ final class LiveOverview implements Overview, AutoCloseable {
                 () -> process.observe(view(), Map.of(), false)),
             writePath.refresh(select(view(), names), withAdvice ? maxAge : SCRAPED_DRIFT_MILLIS),
             healthProbe.readMinReplicas(select(view(), names), maxAge),
+            peerSettings.refresh(
+                view(), isSmall(view()) ? select(view(), names) : List.of(), maxAge),
             healthProbe.resolveMasters(withAdvice ? select(view(), names) : List.of()),
             healthProbe.recheck(process.refusals(), maxAge))
         .completeOnTimeout(null, waitMillis, TimeUnit.MILLISECONDS)
@@ -215,6 +220,10 @@ final class LiveOverview implements Overview, AutoCloseable {
     probed.addAll(process.reconnects(group, observed));
     probed.addAll(writePath.findings(group, observed));
     probed.addAll(process.rejectedHellos(group));
+    if (isSmall(seen.view())) {
+      RemedyCommands commands = new RemedyCommands(group.name(), group.settings().auth(), observed);
+      probed.addAll(peerSettings.findings(group, commands));
+    }
     return new GroupReadings(
         startWaits.waiting(group, seen.at()), probed, drift.notCompared(group, expiryMillis));
   }
@@ -284,6 +293,10 @@ final class LiveOverview implements Overview, AutoCloseable {
             .filter(known -> known.address().toString().equalsIgnoreCase(node.get().toString()))
             .findFirst()
             .map(known -> StopVerdict.of(view, group, known));
+  }
+
+  private static boolean isSmall(SupervisorView view) {
+    return view.primaries().size() <= MAX_REFRESHED;
   }
 
   private static List<PrimaryView> select(SupervisorView view, Collection<String> names) {
@@ -365,13 +378,18 @@ final class LiveOverview implements Overview, AutoCloseable {
   }
 
   @Override
-  public List<Map<String, String>> history(String name, int count) {
-    return history.list(name, count);
+  public List<Map<String, String>> history(String name, int count, boolean withReelections) {
+    return history.list(name, count, withReelections);
   }
 
   @Override
-  public List<Map<String, String>> history(int count) {
-    return history.list(count);
+  public List<Map<String, String>> history(int count, boolean withReelections) {
+    return history.list(count, withReelections);
+  }
+
+  @Override
+  public Runnable onOrder(String name, String who) {
+    return history.expectOrder(name, who);
   }
 
   @Override

@@ -109,7 +109,7 @@ record ProcessObserver(
   }
 
   private Optional<Observations.Switch> lastSwitch(String name) {
-    return history.list(name, RECORDS_SEARCHED).stream()
+    return history.list(name, RECORDS_SEARCHED, false).stream()
         .filter(summary -> "switched".equals(summary.get("outcome")))
         .findFirst()
         .flatMap(ProcessObserver::asSwitch);

@@ -396,7 +396,7 @@ public final class Supervisor implements AutoCloseable {
 
   /** The switchover, failover and pause operations for operators. */
   public Controls controls() {
-    return new EngineControls(requests, switchovers);
+    return new EngineControls(requests, switchovers, overview, "this process");
   }
 
   private NodeProbe probe() {

@@ -8,6 +8,10 @@ import java.util.concurrent.CompletableFuture;
  * The commands that the HTTP API offers. Each completes with an error message, or empty on success.
  */
 public interface Controls {
+  /** The same commands, for a sender whom the log and the failover records will name. */
+  default Controls from(String who) {
+    return this;
+  }
 
   /** Waives the checks before a switchover, as SENTINEL SWITCHOVER does. */
   CompletableFuture<Optional<String>> switchover(

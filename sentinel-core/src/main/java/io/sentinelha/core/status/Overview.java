@@ -29,6 +29,11 @@ public interface Overview {
   /** Takes a proxy's report about one master, for later verdicts. */
   default void onProxyHealth(String name, String id, ProxyHealth health) {}
 
+  /** Notes who asks for a change of this master. The result must be run if that is refused. */
+  default Runnable onOrder(String name, String who) {
+    return () -> {};
+  }
+
   /** Notes that a data node has asked about a group that is not monitored. */
   default void onUnknownGroup(String name) {}
 
@@ -70,10 +75,10 @@ public interface Overview {
   CompletableFuture<List<Precheck.Item>> precheck(SupervisorView.PrimaryView master);
 
   /** Summaries of a master's last failovers, the newest first. */
-  List<Map<String, String>> history(String name, int count);
+  List<Map<String, String>> history(String name, int count, boolean withReelections);
 
   /** Summaries of the last failovers of all masters, the newest first, each with its master. */
-  default List<Map<String, String>> history(int count) {
+  default List<Map<String, String>> history(int count, boolean withReelections) {
     return List.of();
   }
 

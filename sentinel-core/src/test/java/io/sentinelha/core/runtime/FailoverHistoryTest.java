@@ -62,12 +62,21 @@ final class FailoverHistoryTest {
 
   private static Account account(
       String master, long epoch, Account.Outcome outcome, Account.Cause cause) {
+    return account(master, epoch, outcome, cause, Account.Standing.LEADER);
+  }
+
+  private static Account account(
+      String master,
+      long epoch,
+      Account.Outcome outcome,
+      Account.Cause cause,
+      Account.Standing standing) {
     Endpoint from = new Endpoint("10.0.0.1", 6379);
     return new Account(
         master,
         epoch,
         "a".repeat(40),
-        Account.Standing.LEADER,
+        standing,
         cause,
         outcome,
         "",
@@ -83,7 +92,9 @@ final class FailoverHistoryTest {
             new Account.Moment(3_100, Account.What.SWITCHED, "10.0.0.2:6379", "")),
         0,
         List.of(),
-        List.of(new Account.Verdict(from, Account.Verdict.Judgement.CHOSEN, "the best")),
+        standing == Account.Standing.LEADER
+            ? List.of(new Account.Verdict(from, Account.Verdict.Judgement.CHOSEN, "the best"))
+            : List.of(),
         Map.of(),
         Optional.of(
             new Account.Loss(
@@ -103,7 +114,10 @@ final class FailoverHistoryTest {
   }
 
   private static List<String> ids(FailoverHistory history, String master) {
-    return history.list(master, 1_000).stream().map(f -> f.get("id")).map(String::valueOf).toList();
+    return history.list(master, 1_000, true).stream()
+        .map(f -> f.get("id"))
+        .map(String::valueOf)
+        .toList();
   }
 
   private void remember(Account... accounts) throws Exception {
@@ -118,8 +132,8 @@ final class FailoverHistoryTest {
 
     try (FailoverHistory again = open()) {
       assertThat(ids(again, "orders")).containsExactly("orders:2", "orders:1");
-      assertThat(again.list("orders", 1)).hasSize(1);
-      assertThat(again.list("orders", 1).get(0))
+      assertThat(again.list("orders", 1, true)).hasSize(1);
+      assertThat(again.list("orders", 1, true).get(0))
           .containsEntry("began", "2023-11-14T22:13:23.000Z")
           .containsEntry("outage-ms", "2100")
           .containsEntry("lost-bytes-at-least", "3");
@@ -139,7 +153,7 @@ final class FailoverHistoryTest {
       List.of(account("orders", 1), account("users", 2), account("orders", 3))
           .forEach(history::submit);
 
-      assertThat(history.list(2))
+      assertThat(history.list(2, true))
           .extracting(fields -> fields.get("master") + " " + fields.get("epoch"))
           .containsExactly("orders 3", "users 2");
     }
@@ -163,7 +177,7 @@ final class FailoverHistoryTest {
   void anUpdateReplacesTheEarlierRecordOfAnAttempt() throws Exception {
     remember(account("orders", 1, Account.Outcome.UNDER_WAY), account("orders", 1));
     try (FailoverHistory again = open()) {
-      assertThat(again.list("orders", 9))
+      assertThat(again.list("orders", 9, true))
           .singleElement()
           .satisfies(f -> assertThat(f).containsEntry("outcome", "switched"));
     }
@@ -174,11 +188,11 @@ final class FailoverHistoryTest {
     remember(account("orders", 1, Account.Outcome.UNDER_WAY));
 
     try (FailoverHistory again = open()) {
-      assertThat(again.list("orders", 1).get(0)).containsEntry("outcome", "interrupted");
+      assertThat(again.list("orders", 1, true).get(0)).containsEntry("outcome", "interrupted");
       again.submit(account("orders", 1));
       await()
           .atMost(PATIENCE)
-          .until(() -> "switched".equals(again.list("orders", 1).get(0).get("outcome")));
+          .until(() -> "switched".equals(again.list("orders", 1, true).get(0).get("outcome")));
       String whole = again.json("orders", Optional.empty()).orElseThrow();
       assertThat(whole.split("\"what\":\"down\"", -1)).as("both lives tell").hasSize(3);
       again.submit(account("orders", 1));
@@ -200,7 +214,7 @@ final class FailoverHistoryTest {
       assertThat(ids(again, "orders"))
           .as("the older attempt keeps its place")
           .containsExactly("orders:1", "orders:2", "orders:1");
-      assertThat(again.list("orders", 9))
+      assertThat(again.list("orders", 9, true))
           .extracting(f -> f.get("outcome"))
           .containsExactly("aborted", "switched", "switched");
       assertThat(again.json("orders", Optional.of("1"))).get().asString().contains("aborted");
@@ -275,7 +289,7 @@ final class FailoverHistoryTest {
             + "\n]}\n");
 
     try (FailoverHistory history = open()) {
-      assertThat(history.list("orders", 9))
+      assertThat(history.list("orders", 9, true))
           .extracting(f -> f.get("loss") + " " + f.get("lost-bytes-at-least"))
           .containsExactly("at-least 70", "unknown ");
     }
@@ -339,19 +353,77 @@ final class FailoverHistoryTest {
       history.submit(account("orders", 1));
       history.submit(unseen);
 
-      assertThat(history.adoptCause("orders:2", "")).isFalse();
-      assertThat(history.adoptCause("orders:2", "{")).isFalse();
-      assertThat(history.adoptCause("orders:2", "{\"standing\":[]}")).isFalse();
-      assertThat(history.adoptCause("orders:2", peer.formatted(2, "voter", "refused"))).isFalse();
-      assertThat(history.adoptCause("orders:2", peer.formatted(2, "leader", "ordered"))).isTrue();
-      history.adoptCause("orders:1", peer.formatted(1, "leader", "ordered"));
+      assertThat(history.adopt("orders:2", "")).isFalse();
+      assertThat(history.adopt("orders:2", "{")).isFalse();
+      assertThat(history.adopt("orders:2", "{\"standing\":[]}")).isFalse();
+      assertThat(history.adopt("orders:2", peer.formatted(2, "voter", "refused"))).isFalse();
+      assertThat(history.adopt("orders:2", peer.formatted(2, "leader", "ordered"))).isTrue();
+      history.adopt("orders:1", peer.formatted(1, "leader", "ordered"));
       history.submit(unseen);
     }
 
     try (FailoverHistory history = open()) {
-      assertThat(history.list("orders", 2))
+      assertThat(history.list("orders", 2, true))
           .extracting(summary -> summary.get("cause"))
           .containsExactly("ordered", "silence");
+    }
+  }
+
+  @Test
+  void reelectionsAreHiddenAndPushNoFailoverOut() throws Exception {
+    try (FailoverHistory history = open()) {
+      history.submit(account("orders", 1));
+      for (int epoch = 2; epoch < 150; epoch++) {
+        history.submit(account("orders", epoch, Account.Outcome.KEPT, Account.Cause.NO_TERM));
+      }
+    }
+
+    try (FailoverHistory history = open()) {
+      assertThat(history.list("orders", 9, false))
+          .extracting(s -> s.get("id"))
+          .containsOnly("orders:1");
+      assertThat(history.list(9, false)).hasSize(1);
+      assertThat(ids(history, "orders")).hasSize(21).startsWith("orders:149").endsWith("orders:1");
+      assertThat(history.json("orders", Optional.empty()).orElseThrow()).contains("\"orders:1\"");
+    }
+  }
+
+  private static Account ordered(long epoch, Account.Standing standing) {
+    return account("orders", epoch, Account.Outcome.SWITCHED, Account.Cause.ORDERED, standing);
+  }
+
+  @Test
+  void aRecordNamesWhoOrderedItAndNoOtherRecordDoes() throws Exception {
+    try (FailoverHistory history = open()) {
+      history.expectOrder("orders", "refused").run();
+      history.expectOrder("orders", "alice");
+      history.expectOrder("orders", "too late").run();
+      history.submit(ordered(1, Account.Standing.LEADER));
+      history.expectOrder("orders", "bob");
+      history.submit(ordered(1, Account.Standing.LEADER));
+      history.submit(ordered(2, Account.Standing.LEADER));
+      history.submit(ordered(3, Account.Standing.LEADER));
+
+      assertThat(history.list("orders", 9, false))
+          .extracting(summary -> summary.getOrDefault("ordered-by", ""))
+          .containsExactly("", "bob", "alice");
+    }
+  }
+
+  @Test
+  void aVoterKeepsTheLeadersChoiceAndWhoOrderedIt() throws Exception {
+    String leaders =
+        """
+        {"id": "orders:1", "standing": "leader", "outcome": "switched", "orderedBy": "alice",
+         "reason": "proven", "candidates": [{"reason": "the furthest"}]}
+        """;
+    try (FailoverHistory history = open()) {
+      history.submit(ordered(1, Account.Standing.VOTER));
+      history.adopt("orders:1", leaders);
+      history.submit(ordered(1, Account.Standing.VOTER));
+
+      assertThat(history.json("orders", Optional.empty()).orElseThrow())
+          .contains("alice", "proven", "the furthest");
     }
   }
 }

@@ -202,7 +202,7 @@ final class ReleasedSupervisorFilesTest {
     try (FailoverHistory history = new FailoverHistory(store, () -> 0, Bounds.DEFAULT)) {
       history.start();
 
-      assertThat(history.list("mymaster", 10))
+      assertThat(history.list("mymaster", 10, true))
           .extracting(record -> record.get("id") + " " + record.get("outcome"))
           .containsExactly("mymaster:2 " + second, "mymaster:1 " + first);
     }

@@ -81,7 +81,7 @@ public record Account(
     ORDERED("requested by an operator"),
     UNSEEN("not observed by this supervisor"),
     WENT_BACK("restarted and lost data"),
-    NO_TERM("the master of a lossless group needs a new term"),
+    NO_TERM("a lossless group must confirm its master"),
     ISOLATED("refuses writes, because none of its healthy replicas can replicate from it"),
     SUPERSEDED("the monitor line was changed to a node that has taken over from it");
 

@@ -6,6 +6,8 @@ import io.sentinelha.core.engine.SupervisorView.PeerView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.core.status.Finding;
 import io.sentinelha.core.status.FindingCode;
+import io.sentinelha.core.status.Remedy;
+import io.sentinelha.core.status.ShellCommand;
 import java.util.List;
 import java.util.Optional;
 
@@ -48,5 +50,15 @@ public final class Disagreement {
         : FindingCode.DISAGREEMENT.critical(
             "the supervisors report different masters: " + opinions,
             "if this lasts, check the network between the supervisors");
+  }
+
+  /** Supervisors with different levels would undo each other's settings, and any may lead. */
+  public static Finding ofSetting(String name, String values, ShellCommand setAll) {
+    return FindingCode.SETTINGS_DIFFER
+        .of(
+            name.equals("write-safety") ? Finding.Severity.WARNING : Finding.Severity.ADVICE,
+            name + " differs: " + values,
+            Remedy.of("choose one VALUE: ").then(setAll))
+        .about(name);
   }
 }
