@@ -7,7 +7,7 @@ import java.io.IOException;
 final class ListpackCursor extends CompactValueCursor {
 
   ListpackCursor(RdbInput in) throws IOException {
-    super("listpack", in.offset(), in.string());
+    super("listpack", in.offset(), ListpackEntry.withUsualWidths(in.string()));
     try {
       ListpackEntry.check(bytes);
     } catch (IllegalArgumentException e) {

@@ -278,7 +278,8 @@ final class MutableListpack {
   /**
    * Validates and wraps the RDB representation; throws {@link IllegalArgumentException} if corrupt.
    */
-  static MutableListpack decode(byte[] all) {
+  static MutableListpack decode(byte[] stored) {
+    byte[] all = ListpackEntry.withUsualWidths(stored);
     int entries = ListpackEntry.check(all);
     return new MutableListpack(all, ListpackEntry.HEADER, all.length - 1, entries);
   }

@@ -21,6 +21,9 @@ public final class ListpackEntry {
   /** The terminator after the last entry. */
   public static final byte END = (byte) 0xff;
 
+  /** The smallest of the three sizes for which releases differ: see {@link #withUsualWidths}. */
+  private static final int SHORTEST_AMBIGUOUS = 16383;
+
   private ListpackEntry() {}
 
   /** The offset after the entry. */
@@ -273,5 +276,37 @@ public final class ListpackEntry {
       }
     }
     return true;
+  }
+
+  /**
+   * Valkey 9.1.0 to 9.1.2 write the length behind an entry one byte shorter than all other releases
+   * if it has all bits set. This returns the usual form, which is mostly the same array. It leaves
+   * damage to {@link #check}.
+   */
+  public static byte[] withUsualWidths(byte[] pack) {
+    byte[] usual = pack;
+    for (long at = HEADER; at + SHORTEST_AMBIGUOUS + 2 < usual.length; ) {
+      int size = contentSize(usual, (int) at);
+      long behind = at + size;
+      if (size < 1 || behind >= usual.length) {
+        break;
+      }
+      if (size >= SHORTEST_AMBIGUOUS
+          && lengthSize(size) > lengthSize(size - 1)
+          && usual[(int) behind] == 0x7f) {
+        usual = widened(usual, (int) behind);
+      }
+      at = behind + lengthSize(size);
+    }
+    return usual;
+  }
+
+  private static byte[] widened(byte[] pack, int lengthAt) {
+    byte[] wider = Arrays.copyOf(pack, pack.length + 1);
+    System.arraycopy(pack, lengthAt, wider, lengthAt + 1, pack.length - lengthAt);
+    wider[lengthAt] = 0;
+    wider[lengthAt + 1] = (byte) 0xff;
+    INTS.set(wider, 0, (int) INTS.get(pack, 0) + 1);
+    return wider;
   }
 }

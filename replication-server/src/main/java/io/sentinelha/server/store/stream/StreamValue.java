@@ -393,7 +393,8 @@ public final class StreamValue implements Value {
   }
 
   /** Appends a node from an RDB file and retains the array; false if corrupt or out of order. */
-  public boolean addNode(StreamId first, byte[] listpack) {
+  public boolean addNode(StreamId first, byte[] stored) {
+    byte[] listpack = ListpackEntry.withUsualWidths(stored);
     if (!StreamNode.isValid(listpack) || (!nodes.isEmpty() && !first.isAfter(nodes.last().key()))) {
       return false;
     }
