@@ -111,6 +111,14 @@ public record ServerVersion(Product product, int series, String number, boolean 
     return format <= LAST_SHARED_FORMAT || BUNDLED_LOADS_ABOVE_SHARED.contains(format);
   }
 
+  /**
+   * Whether it damages a list element or a stream's field of 16,378 bytes, or of two larger sizes,
+   * in the dump of another release (Valkey's bug 4819).
+   */
+  public boolean misreadsListpacks() {
+    return product == Product.VALKEY && number.matches("9\\.1\\.[012]");
+  }
+
   public boolean isSameSeries(ServerVersion other) {
     return product == other.product && series == other.series;
   }

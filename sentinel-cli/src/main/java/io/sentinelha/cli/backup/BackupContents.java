@@ -34,6 +34,7 @@ final class BackupContents {
   private long keys;
   private long expired;
   private long memory;
+  private boolean mayBeMisread;
 
   private BackupContents(RdbScanner scanner) {
     this.scanner = scanner;
@@ -68,6 +69,7 @@ final class BackupContents {
       lastDatabase = key.database();
       databases.add(lastDatabase);
     }
+    mayBeMisread |= scope.sizes().mayBeMisread(key, scanner.version());
     withoutParts.addWhole(key);
     if (scope.sizes().needsParts(key, scanner.version())) {
       withParts.addInParts(key);
@@ -140,6 +142,11 @@ final class BackupContents {
 
   LargestRequests largestRequests(boolean usesParts) {
     return usesParts ? withParts : withoutParts;
+  }
+
+  /** See {@link RequestSizes#mayBeMisread}. */
+  boolean mayBeMisread() {
+    return mayBeMisread;
   }
 
   boolean hasLargeKeys() {

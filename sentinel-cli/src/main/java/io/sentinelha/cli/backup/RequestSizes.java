@@ -1,5 +1,6 @@
 package io.sentinelha.cli.backup;
 
+import io.sentinelha.quorum.snapshot.ServerVersion;
 import io.sentinelha.server.rdb.RdbScanner;
 import io.sentinelha.server.rdb.RdbValueSplitter;
 import io.sentinelha.server.rdb.RdbVersion;
@@ -13,8 +14,10 @@ import java.util.regex.Pattern;
  * of a replica.
  *
  * @param replicaBuffer the lowest output buffer limit for replicas on any node
+ * @param avoidsListpacks see {@link ServerVersion#misreadsListpacks}
  */
-record RequestSizes(long replicaBuffer) {
+record RequestSizes(long replicaBuffer, boolean avoidsListpacks) {
+  private static final long MISREAD_ELEMENT_BYTES = 16_378;
 
   private static final long DEFAULT_BUFFER = 64 << 20;
 
@@ -26,9 +29,10 @@ record RequestSizes(long replicaBuffer) {
       Pattern.compile("(?:slave|replica) (\\d{1,18}) (\\d{1,18}) (\\d+)");
 
   /** Takes each node's settings. A node that does not reveal them counts with Redis's default. */
-  static RequestSizes of(Collection<Map<String, String>> nodes) {
+  static RequestSizes of(Collection<Map<String, String>> nodes, boolean avoidsListpacks) {
     return new RequestSizes(
-        nodes.stream().mapToLong(RequestSizes::buffer).min().orElse(DEFAULT_BUFFER));
+        nodes.stream().mapToLong(RequestSizes::buffer).min().orElse(DEFAULT_BUFFER),
+        avoidsListpacks);
   }
 
   private static long buffer(Map<String, String> settings) {
@@ -56,7 +60,17 @@ record RequestSizes(long replicaBuffer) {
 
   /** A string is only copied, so it may be larger than a collection. */
   boolean needsParts(RdbScanner.Key key, RdbVersion version) {
-    return key.memory() > (key.isString() ? 4 * batchBytes() : batchBytes() / 2)
-        && RdbValueSplitter.recipe(key.type(), version).isPresent();
+    boolean isLarge = key.memory() > (key.isString() ? 4 * batchBytes() : batchBytes() / 2);
+    return (isLarge && RdbValueSplitter.recipe(key.type(), version).isPresent())
+        || mayBeMisread(key, version);
+  }
+
+  /** Whether only ordinary commands bring the value to the servers intact. */
+  boolean mayBeMisread(RdbScanner.Key key, RdbVersion version) {
+    return avoidsListpacks
+        && key.memory() >= MISREAD_ELEMENT_BYTES
+        && RdbValueSplitter.recipe(key.type(), version)
+            .filter(recipe -> recipe.lengthCommand().matches("LLEN|XLEN"))
+            .isPresent();
   }
 }

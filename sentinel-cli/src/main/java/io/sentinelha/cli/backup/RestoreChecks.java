@@ -48,6 +48,12 @@ final class RestoreChecks {
     String step = "the survey of the nodes";
     try {
       whyNoParts = contents.hasLargeKeys() ? whyNoParts(nodes, trial) : Optional.empty();
+      whyNoParts
+          .filter(_ -> contents.mayBeMisread())
+          .map(
+              "Valkey 9.1.0 to 9.1.2 can damage the file's lists and streams unless they are sent in parts, but %s. Use another release"
+                  ::formatted)
+          .ifPresent(obstacles::add);
       LargestRequests requests = contents.largestRequests(whyNoParts.isEmpty());
       for (SurveyedNode node : nodes) {
         step = node.connection().address().toString();

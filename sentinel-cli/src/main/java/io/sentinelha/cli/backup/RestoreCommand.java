@@ -166,7 +166,11 @@ public final class RestoreCommand extends ClientCommand {
         database,
         replace,
         micros > 0 ? micros / 1_000 : System.currentTimeMillis(),
-        RequestSizes.of(nodes.stream().map(SurveyedNode::settings).toList()));
+        RequestSizes.of(
+            nodes.stream().map(SurveyedNode::settings).toList(),
+            nodes.stream()
+                .flatMap(node -> node.connection().info().server().version().stream())
+                .anyMatch(ServerVersion::misreadsListpacks)));
   }
 
   /** A plan, and what it would destroy. */

@@ -19,6 +19,16 @@ final class FollowChecks {
       return List.of(
           address + " is the source's master itself: correct source-sentinels or source-server");
     }
+    boolean isSourceAlike =
+        ServerVersion.named(source.server()).filter(ServerVersion::misreadsListpacks).isPresent();
+    if (!isSourceAlike
+        && node.server().version().filter(ServerVersion::misreadsListpacks).isPresent()) {
+      return List.of(
+          ("%s runs %s, which damages a list element or a stream's field of 16,378 bytes from other"
+                  + " releases: use a Valkey before 9.1.0 or after 9.1.2, or move with 'sentinel"
+                  + " backup' and 'sentinel restore'")
+              .formatted(address, node.server().version().orElseThrow()));
+    }
     return node.asReceiver(address)
         .obstacles(source.server(), source.modules(), source.dataBytes());
   }

@@ -46,7 +46,7 @@ final class RestoreSessionTest implements RestoreSession.Listener {
             Optional.empty(),
             false,
             0,
-            RequestSizes.of(List.of()));
+            RequestSizes.of(List.of(), false));
     try (RealServer server = RealServer.start(directory);
         NodeConnection master = connect(server.port());
         BackupFile file = new BackupFile("backup", FileChannel.open(path))) {
