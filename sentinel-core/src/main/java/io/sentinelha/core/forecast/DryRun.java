@@ -360,8 +360,8 @@ final class DryRun {
         ended = true;
       }
       case "+selected-slave" -> verdicts = engine.rankReplicas(name);
-      // A lossless group may first wait for the voters' hellos, which are not simulated.
-      case "+failover-state-send-slaveof-noone", "+promoted-slave" -> {
+      // A lossless group may first wait for hellos or for a copy, which are not simulated.
+      case "+failover-state-send-slaveof-noone", "+slave-copies", "+promoted-slave" -> {
         stage = Stage.PROMOTED;
         ended = true;
       }

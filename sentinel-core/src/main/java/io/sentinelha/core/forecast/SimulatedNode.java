@@ -285,10 +285,15 @@ final class SimulatedNode implements SimulatedParty {
             : demotedFor.map(_ -> Role.REPLICA).or(info.replication()::role);
     return info.with(
         info.server(),
-        info.replication().with(role, info.history()),
+        info.replication().with(role, info.history().map(own -> advance(own, info))),
         info.upstream().with(link, offset(info)),
         info.keyspace(),
         info.lossless().with(info.report().map(last -> advance(last, info)), fencedIn));
+  }
+
+  private History advance(History own, NodeInfo info) {
+    long offset = Math.max(own.offset(), offset(info).orElse(0));
+    return new History(own.id(), own.previousId(), offset, own.forkedAt());
   }
 
   private OptionalLong offset(NodeInfo info) {

@@ -13,10 +13,24 @@ import java.util.Optional;
  * A simulated peer. If it is reachable, it agrees that the master is down, unless in tilt, and
  * votes for the first candidate, unless it has reported that it cannot vote.
  */
-record SimulatedPeer(boolean isAlive, boolean abstains, boolean isInTilt)
-    implements SimulatedParty {
-
+final class SimulatedPeer implements SimulatedParty {
   private static final String NO_VOTE = "*";
+
+  private final boolean isAlive;
+  private final boolean abstains;
+  private final boolean isInTilt;
+  private long votedIn;
+
+  SimulatedPeer(boolean isAlive, boolean abstains, boolean isInTilt) {
+    this.isAlive = isAlive;
+    this.abstains = abstains;
+    this.isInTilt = isInTilt;
+  }
+
+  @Override
+  public boolean isAlive() {
+    return isAlive;
+  }
 
   static SimulatedPeer asSeen(PeerView peer, PrimarySettings settings, long liveNow) {
     return new SimulatedPeer(
@@ -51,6 +65,8 @@ record SimulatedPeer(boolean isAlive, boolean abstains, boolean isInTilt)
           new Event.CopiesAnswered(send.link(), send.attempt(), read.masterId(), Optional.empty()));
     }
     if (send.request() instanceof LinkRequest.IsDown question) {
+      boolean votes = question.candidate().isPresent() && !abstains;
+      votedIn = votes ? Math.max(votedIn, question.epoch()) : votedIn;
       return Optional.of(
           new Event.IsDownAnswered(
               send.link(),
@@ -58,7 +74,7 @@ record SimulatedPeer(boolean isAlive, boolean abstains, boolean isInTilt)
               question.masterId(),
               !isInTilt,
               abstains ? NO_VOTE : question.candidate().orElse(NO_VOTE),
-              question.candidate().isPresent() && !abstains ? question.epoch() : 0));
+              votes ? votedIn : 0));
     }
     throw new AssertionError("unexpected request to a peer: " + send.request());
   }
