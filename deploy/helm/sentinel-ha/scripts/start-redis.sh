@@ -61,6 +61,10 @@ case $start in
 esac
 # Redis has no directive for its zone, which the probe reports instead.
 server=$(command -v valkey-server) || { server=redis-server && unset ZONE; }
+# For 'sentinel restore --before'. Redis 6 lacks the directive, and the operator's own line wins.
+if [[ $persistence == aof && $(<"$config/redis.conf") != *aof-timestamp-enabled* && $("$server" --version) != *' v='[56].* ]]; then
+  options+=(--aof-timestamp-enabled yes)
+fi
 # The image of Redis 8 loads its modules in the entrypoint, which this script replaces.
 for module in ${1:+"$1"/*.so}; do if [ -s "$module" ]; then options+=(--loadmodule "$module"); fi; done
 : >"$waiting"

@@ -28,7 +28,8 @@ import java.util.Optional;
  * @param isForValkey selects the format of hash fields that expire
  * @param awaitsScripts whether a script in the file may run for any time
  */
-record AofConversion(boolean isForValkey, boolean awaitsScripts, PrintWriter err) {
+record AofConversion(
+    boolean isForValkey, boolean awaitsScripts, Optional<AofCut> cut, PrintWriter err) {
 
   /** Copies an append-only file into a server's directory. */
   @FunctionalInterface
@@ -88,6 +89,14 @@ record AofConversion(boolean isForValkey, boolean awaitsScripts, PrintWriter err
                 }
               }
               Files.write(parts.resolve(DEFAULT_NAME + RestoreSource.MANIFEST), manifest.bytes());
+              if (cut.isPresent()) {
+                err.println(
+                    cut.get()
+                        .apply(
+                            manifest.increments().stream()
+                                .map(part -> parts.resolve(part.name()))
+                                .toList()));
+              }
             });
     return new BackupFile(name, snapshot, Optional.of(description));
   }

@@ -12,6 +12,7 @@ import io.sentinelha.cli.client.MasterName;
 import io.sentinelha.cli.client.NodeConnection;
 import io.sentinelha.cli.client.ProgressBar;
 import io.sentinelha.core.engine.TextValidator;
+import io.sentinelha.quorum.snapshot.ServerVersion;
 import io.sentinelha.resp.Bytes;
 import io.sentinelha.resp.Glob;
 import java.io.IOException;
@@ -49,7 +50,7 @@ import picocli.CommandLine.Parameters;
     footer = {
       "  sentinel restore mymaster backup.rdb --replace",
       "  sentinel restore mymaster backup.rdb --match 'cart:42'",
-      "  sentinel restore mymaster /backups/appendonlydir",
+      "  sentinel restore mymaster saved/appendonlydir --before flush --match '*' --replace",
       "  rclone cat remote:backups/today.rdb | sentinel restore mymaster -"
     })
 public final class RestoreCommand extends ClientCommand {
@@ -84,6 +85,15 @@ public final class RestoreCommand extends ClientCommand {
       paramLabel = "N",
       description = "Restore only this database of the file, under the same number.")
   private Optional<Integer> database = Optional.empty();
+
+  @Option(
+      names = "--before",
+      paramLabel = "flush|TIME",
+      converter = AofCut.Converter.class,
+      description =
+          "Restore an append-only directory as it was before its last FLUSHALL or FLUSHDB, or before"
+              + " a time such as 2027-01-31T14:05:00Z.")
+  private Optional<AofCut> before = Optional.empty();
 
   @Option(
       names = "--timeout",
@@ -129,7 +139,7 @@ public final class RestoreCommand extends ClientCommand {
       guard = SourceGuard.of(files.get(0), nodes);
       aof =
           new AofConversion(
-              group.master().info().server().valkeyVersion().isPresent(), force, err());
+              group.master().info().server().valkeyVersion().isPresent(), force, before, err());
     }
     try (BackupFile file = new RestoreSource(files.get(0), aof, force, err()).open()) {
       BackupContents contents = BackupContents.verify(file, scope, err());

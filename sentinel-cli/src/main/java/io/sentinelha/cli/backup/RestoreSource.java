@@ -37,6 +37,13 @@ record RestoreSource(String argument, AofConversion aof, boolean acceptsPart, Pr
       if (manifest.isPresent()) {
         return aof.ofDirectory(name(), manifest.get());
       }
+      if (aof.cut().isPresent()) {
+        throw new CommandFailedException(
+            "nothing was changed: --before needs an append-only directory, as Redis 7.0 and later"
+                + " write it, and "
+                + name()
+                + " is none");
+      }
       BackupFile file = new BackupFile(name(), channel());
       Optional<Compression> compression = Compression.of(file.header());
       if (compression.isPresent()) {

@@ -103,6 +103,7 @@ record MachineFiles(GroupPlan plan, GroupDirectory directory, Host host, Host ma
     } else if (plan.level() == GroupPlan.Level.GUARDED && !lacksAppendOnlyFiles()) {
       lines.add(LevelChange.APPEND_ONLY);
     }
+    lines.add("aof-timestamp-enabled yes");
     if (plan.level() == GroupPlan.Level.LINEARIZABLE) {
       lines.add("sync-reads yes");
     }

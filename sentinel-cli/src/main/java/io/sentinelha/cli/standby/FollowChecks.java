@@ -3,6 +3,7 @@ package io.sentinelha.cli.standby;
 import io.sentinelha.cli.client.CommandFailedException;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.NodeFacts;
+import io.sentinelha.quorum.snapshot.ServerVersion;
 import io.sentinelha.quorum.standby.KeyLoss;
 import io.sentinelha.quorum.standby.SourceFacts;
 import java.util.List;

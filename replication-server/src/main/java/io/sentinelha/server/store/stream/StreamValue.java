@@ -4,6 +4,7 @@ import io.sentinelha.resp.Slice;
 import io.sentinelha.server.store.LargeArrays;
 import io.sentinelha.server.store.Value;
 import io.sentinelha.server.store.ValueType;
+import io.sentinelha.server.store.packed.ListpackEntry;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
