@@ -104,7 +104,7 @@ final class MasterService {
         new SessionLimits(
             () -> holdMillis,
             () -> refusesClients ? SessionLimits.STANDBY : connectFailures.recentProblem(),
-            section.disconnectsOnFailure(),
+            section::disconnectsUser,
             section.onExecFailure(),
             config.queryBufferLimit.value(),
             resources.budget);

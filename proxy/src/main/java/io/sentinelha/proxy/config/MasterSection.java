@@ -49,6 +49,8 @@ public final class MasterSection {
 
   private final TextSetting onFailure =
       settings.add(TextSetting.oneOf("on-failure", "error", "error", "disconnect"));
+  private final TextSetting disconnectUsers =
+      settings.add(TextSetting.words("disconnect-users", "jobs", UnaryOperator.identity()));
   private final TextSetting onExecFailure =
       settings.add(TextSetting.oneOf("on-exec-failure", "auto", "auto", "disconnect", "error"));
   private final TextSetting sentinels =
@@ -111,8 +113,10 @@ public final class MasterSection {
     return name + " on " + open + ", sentinels " + sentinels.value();
   }
 
-  public boolean disconnectsOnFailure() {
-    return onFailure.value().equals("disconnect");
+  /** Takes the user's name with one character per byte. */
+  public boolean disconnectsUser(String user) {
+    return onFailure.value().equals("disconnect")
+        || List.of(ConfigTokens.toBytes(disconnectUsers.value()).split(" ")).contains(user);
   }
 
   public OnExecFailure onExecFailure() {

@@ -16,7 +16,7 @@ final class FailureAnswers {
   }
 
   private Answer answerFor(CommandKind failed) {
-    if (session.limits.disconnectsOnFailure()) {
+    if (session.limits.disconnectsUser().test(session.state.user())) {
       return Answer.DISCONNECT;
     }
     if (failed != CommandKind.EXEC) {
@@ -27,6 +27,16 @@ final class FailureAnswers {
         .limits
         .onExecFailure()
         .answerFor(client.library(), session.state.isResp3(), client.multiSpelling());
+  }
+
+  /** Whether a change of the session that finds no server ends it without an error. */
+  boolean disconnectsSilently(CommandKind kind, List<String> args) {
+    SessionState after = new SessionState();
+    if (kind == CommandKind.LOGIN) {
+      after.apply(kind, args);
+    }
+    boolean logsIn = !after.user().equals(SessionState.DEFAULT_USER);
+    return session.limits.disconnectsUser().test((logsIn ? after : session.state).user());
   }
 
   /** Whether the failure of such a request ends the session. */

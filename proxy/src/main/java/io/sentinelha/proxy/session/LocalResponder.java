@@ -59,7 +59,7 @@ final class LocalResponder {
       } else if (kind.changesSession()) {
         // The commands behind it would run as the wrong user or in the wrong database.
         session.effects.count(incident);
-        if (!session.limits.disconnectsOnFailure()) {
+        if (!session.failures.disconnectsSilently(kind, requests.nextArguments())) {
           session.replies.inject(error);
         }
         session.close();

@@ -9,7 +9,7 @@ import java.util.function.Supplier;
  *
  * @param holdMillis how long a request waits for a server before it fails
  * @param connectProblem why attempts to connect have failed lately, for that error; or empty
- * @param disconnectsOnFailure whether a failed request ends the session instead of getting
+ * @param disconnectsUser whether a failed request of this user ends the session instead of getting
  *     UNCONFIRMED or MASTERDOWN
  * @param onExecFailure what a failed EXEC gets otherwise
  * @param maxRequestBytes the most unsent bytes, and so the largest request; it also bounds the
@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 public record SessionLimits(
     LongSupplier holdMillis,
     Supplier<String> connectProblem,
-    boolean disconnectsOnFailure,
+    Predicate<String> disconnectsUser,
     OnExecFailure onExecFailure,
     long maxRequestBytes,
     BufferBudget budget) {

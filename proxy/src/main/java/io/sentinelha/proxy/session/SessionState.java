@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * updated only by commands that succeeded, and can be replayed on another server.
  */
 final class SessionState {
+  static final String DEFAULT_USER = "default";
+
   private static final String TRACKING = "tracking";
   private static final String FIELDSET = "himport";
   private static final String NAME = "setname";
@@ -63,6 +65,10 @@ final class SessionState {
               : null;
     }
     return shared;
+  }
+
+  String user() {
+    return credentials.size() > 2 ? credentials.get(1) : DEFAULT_USER;
   }
 
   boolean isResp3() {

@@ -60,7 +60,12 @@ final class SessionHarness implements SessionEffects {
   SessionHarness(boolean disconnectsOnFailure, OnExecFailure onExecFailure) {
     var limits =
         new SessionLimits(
-            () -> HOLD_MILLIS, () -> "", disconnectsOnFailure, onExecFailure, 2 << 20, budget);
+            () -> HOLD_MILLIS,
+            () -> "",
+            user -> disconnectsOnFailure || user.equals("jobs"),
+            onExecFailure,
+            2 << 20,
+            budget);
     session = new ProxySession(this, limits, scripts, () -> CommandClassifier.DEFAULT);
   }
 
