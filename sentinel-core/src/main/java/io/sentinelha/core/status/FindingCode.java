@@ -42,6 +42,10 @@ public enum FindingCode {
       Section.WRITES,
       "The master has reached its memory limit and can evict nothing.",
       "Delete keys, or give it more memory."),
+  MEMORY_HIGH(
+      Section.WRITES,
+      "The master uses over 90% of its `maxmemory`, and can evict nothing.",
+      "Delete keys, or give it more memory."),
   MAX_CLIENTS(
       Section.WRITES,
       "The master has reached `maxclients`.",

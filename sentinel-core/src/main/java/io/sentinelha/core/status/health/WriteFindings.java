@@ -32,6 +32,8 @@ record WriteFindings(
   /** A new client's buffers count towards maxmemory, so writes fail slightly below it. */
   private static final long CLIENT_BUFFER_BYTES = 64 * 1024;
 
+  private static final int NEARLY_FULL_PERCENT = 90;
+
   /** Long enough for an ordinary slow command. */
   private static final long UNRESPONSIVE_MILLIS = 5_000;
 
@@ -53,7 +55,9 @@ record WriteFindings(
             .or(writes::demoted)
             .map(List::of)
             .orElseGet(writes::refusals);
-    return found.stream().map(finding -> finding.causing(Impact.WRITES)).toList();
+    return found.isEmpty()
+        ? writes.nearlyFull().stream().toList()
+        : found.stream().map(finding -> finding.causing(Impact.WRITES)).toList();
   }
 
   /** Present if a master that answers is marked as down because it has become a replica. */
@@ -244,7 +248,6 @@ record WriteFindings(
     if (limit == 0 || used + CLIENT_BUFFER_BYTES < limit || (maxmemory > 0 && canEvict(policy))) {
       return Optional.empty();
     }
-    long megabytes = ((Math.max(used, limit) / 4 * 5) >> 20) + 2;
     if (limit == fitting) {
       return Optional.of(
           FindingCode.OUT_OF_MEMORY.critical(
@@ -258,17 +261,35 @@ record WriteFindings(
         FindingCode.OUT_OF_MEMORY.critical(
             "the master refuses writes: it has reached maxmemory (%s of %s bytes), and %s evicts nothing%s"
                 .formatted(used, limit, policy, loss),
-            raiseLimit(megabytes + "mb")));
+            raiseLimit(Math.max(used, limit))));
+  }
+
+  /** A cache that evicts is meant to be full. */
+  private Optional<Finding> nearlyFull() {
+    Memory memory = info().memory();
+    long limit = memory.use().limit();
+    long used = memory.use().used();
+    if (limit == 0
+        || used < limit / 100 * NEARLY_FULL_PERCENT
+        || canEvict(memory.evictionPolicy())) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        FindingCode.MEMORY_HIGH.warning(
+            "the master uses over %s%% of its maxmemory of %s bytes, and will refuse writes at that limit"
+                .formatted(NEARLY_FULL_PERCENT, limit),
+            raiseLimit(limit)));
   }
 
   /** All nodes of a standby hold the source's data, and none can delete a key. */
-  private Remedy raiseLimit(String size) {
+  private Remedy raiseLimit(long bytes) {
+    String size = (((bytes / 4 * 5) >> 20) + 2) + "mb";
     return master.standby().isStandby()
         ? Remedy.of("if the machines have the memory, raise the limit")
             .withCommand(commands.sentinel("set-server", "maxmemory", size))
         : allowEviction()
-            .then("delete keys or, if its machine has the memory, raise the limit")
-            .withCommand(commands.redis(node.address(), "CONFIG", "SET", "maxmemory", size));
+            .then("delete keys or, if the machines have the memory, raise the limit")
+            .withCommand(commands.sentinel("set-server", "maxmemory", size));
   }
 
   /** If other nodes evict, a supervisor may have set noeviction for the master's promotion. */

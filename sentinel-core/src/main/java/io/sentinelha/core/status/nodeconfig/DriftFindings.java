@@ -59,6 +59,7 @@ public record DriftFindings(
     MissingLogins.of(commands, master, replicas).ifPresent(found::add);
     for (NodeReplies replica : replicas) {
       List<SettingDrift.Difference> settings = settings(master, replica);
+      List<NodeReplies> others = replicas.stream().filter(other -> !other.equals(replica)).toList();
       // Accepting a difference does not end the finding while the data does not fit.
       List<String> acceptable =
           doesNotFit(master, replica)
@@ -70,7 +71,9 @@ public record DriftFindings(
                   FindingCode.SETTING_DRIFT,
                   text,
                   replica,
-                  settingsRemedy(master, replica, settings),
+                  sharesSettings(master, replica, others)
+                      ? fromReplicas(master, replica, settings)
+                      : settingsRemedy(master, replica, settings),
                   acceptable))
           .ifPresent(found::add);
       List<UserDrift.Difference> users = users(master, replica);
@@ -82,7 +85,10 @@ public record DriftFindings(
                   FindingCode.ACL_USERS,
                   text,
                   replica,
-                  usersRemedy(commands, replica.address()),
+                  sharesUsers(replica, others)
+                          && !users.stream().allMatch(user -> lacks(replica, user))
+                      ? fromReplicas(master, replica, USERS, "set-user")
+                      : usersRemedy(commands, replica.address()),
                   names))
           .ifPresent(found::add);
     }
@@ -106,6 +112,53 @@ public record DriftFindings(
         .about(replica.address());
   }
 
+  /** Whether another replica differs from the master in the same way. */
+  private boolean sharesSettings(
+      NodeReplies master, NodeReplies replica, List<NodeReplies> others) {
+    return others.stream()
+        .anyMatch(other -> settings(master, other).equals(settings(master, replica)));
+  }
+
+  private boolean sharesUsers(NodeReplies replica, List<NodeReplies> others) {
+    return others.stream()
+        .anyMatch(other -> !other.users().isEmpty() && users(replica, other).isEmpty());
+  }
+
+  /** A copy of a user that only the master has overwrites nothing. */
+  private static boolean lacks(NodeReplies replica, UserDrift.Difference user) {
+    return !AclRules.parse(replica.users()).containsKey(user.user());
+  }
+
+  private Remedy fromReplicas(
+      NodeReplies master, NodeReplies replica, List<SettingDrift.Difference> differences) {
+    return SettingDrift.isRiskyCopy(replica.settings(), master.settings(), differences)
+        ? Remedy.of(
+                "the replicas agree, but their values could lose the master's data. Choose each value: ")
+            .then(commands.sentinel("set-server", "SETTING", "VALUE"))
+        : fromReplicas(master, replica, SETTINGS, "set-server");
+  }
+
+  /** One node is never copied over two that agree. */
+  private Remedy fromReplicas(
+      NodeReplies master, NodeReplies replica, String part, String command) {
+    return Remedy.of(
+            "the replicas agree, so copy theirs (if the master is right, use 'sentinel "
+                + command
+                + "')")
+        .withCommand(copyToMaster(master, replica, part));
+  }
+
+  private ShellCommand copyToMaster(NodeReplies master, NodeReplies replica, String part) {
+    return commands.sentinel(
+        "copy-config",
+        "--only",
+        part,
+        "--from",
+        replica.address().toString(),
+        "--to",
+        master.address().toString());
+  }
+
   /** Offers a copy only in a direction in which it endangers no data. */
   private Remedy settingsRemedy(
       NodeReplies master, NodeReplies replica, List<SettingDrift.Difference> differences) {
@@ -125,15 +178,7 @@ public record DriftFindings(
     return Remedy.of(
             "check the master's values, which can lose data that the replica's would keep. If the"
                 + " master's machine has the memory and the disk for it, copy the replica's: ")
-        .then(
-            commands.sentinel(
-                "copy-config",
-                "--only",
-                SETTINGS,
-                "--from",
-                replica.address().toString(),
-                "--to",
-                master.address().toString()));
+        .then(copyToMaster(master, replica, SETTINGS));
   }
 
   static Remedy usersRemedy(RemedyCommands commands, Endpoint replica) {
