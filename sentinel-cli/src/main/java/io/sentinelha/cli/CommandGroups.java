@@ -25,7 +25,7 @@ final class CommandGroups {
               "monitor set remove remove-replica remove-supervisor reset cluster discovery"),
           new Group(
               "Manage the data nodes",
-              "set-server set-user remove-user change-password copy-config backup restore call"));
+              "set-server set-user add-operator remove-user change-password copy-config backup restore call"));
 
   private static final int INDENT = 2;
 

@@ -39,6 +39,7 @@ import io.sentinelha.cli.query.QueryCommands;
 import io.sentinelha.cli.query.StatusCommand;
 import io.sentinelha.cli.query.WhatIfCommand;
 import io.sentinelha.cli.replay.ReplayCommand;
+import io.sentinelha.cli.settings.AddOperatorCommand;
 import io.sentinelha.cli.settings.ChangePasswordCommand;
 import io.sentinelha.cli.settings.CopyConfigCommand;
 import io.sentinelha.cli.settings.RemoveUserCommand;
@@ -131,6 +132,7 @@ import picocli.CommandLine.ParseResult;
       RestoreCommand.class,
       SetServerCommand.class,
       SetUserCommand.class,
+      AddOperatorCommand.class,
       RemoveUserCommand.class,
       CopyConfigCommand.class,
       ChangePasswordCommand.class,

@@ -9,8 +9,10 @@ import io.sentinelha.resp.config.LongSetting;
 import io.sentinelha.resp.config.Setting;
 import io.sentinelha.resp.config.Settings;
 import io.sentinelha.resp.config.TextSetting;
+import io.sentinelha.resp.lines.ConfigTokens;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 

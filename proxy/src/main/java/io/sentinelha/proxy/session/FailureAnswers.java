@@ -2,6 +2,7 @@ package io.sentinelha.proxy.session;
 
 import io.sentinelha.resp.OnExecFailure;
 import io.sentinelha.resp.OnExecFailure.Answer;
+import java.util.List;
 
 /** Applies {@code on-failure} and {@code on-exec-failure} to one session. */
 final class FailureAnswers {

@@ -2,6 +2,7 @@ package io.sentinelha.proxy.session;
 
 import io.sentinelha.resp.OnExecFailure;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**

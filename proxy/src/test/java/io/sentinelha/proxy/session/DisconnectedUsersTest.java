@@ -2,6 +2,9 @@ package io.sentinelha.proxy.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 /** A job queue gets its disconnect, while other clients of that proxy get an error. */
 final class DisconnectedUsersTest {
   private final SessionHarness client = new SessionHarness();

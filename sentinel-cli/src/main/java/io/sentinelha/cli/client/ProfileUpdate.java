@@ -1,6 +1,9 @@
 package io.sentinelha.cli.client;
 
+import static java.util.stream.Collectors.joining;
+
 import io.sentinelha.core.engine.Credentials;
+import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.resp.file.AtomicFile;
 import io.sentinelha.resp.lines.ConfigLines;
 import io.sentinelha.resp.lines.ConfigTokens;
@@ -46,6 +49,21 @@ public record ProfileUpdate(ConnectionOptions options) {
     }
     AtomicFile.save(profile.file(), ConfigLines.toBytes(lines), true);
     return Optional.of(profile.file());
+  }
+
+  /** Writes a profile for another login, with the TLS files of this command's profile. */
+  public void saveAs(Path file, List<Endpoint> supervisors, Credentials login) throws IOException {
+    List<String> lines = new ArrayList<>();
+    set(lines, "supervisors", supervisors.stream().map(Endpoint::toString).collect(joining(",")));
+    set(lines, "user", login.user().orElseThrow());
+    set(lines, "password", login.password().orElseThrow());
+    for (String name : List.of("tls", "cacert", "cert", "key")) {
+      String value = options.destination().profile().value(name);
+      if (!value.isEmpty()) {
+        set(lines, name, value);
+      }
+    }
+    AtomicFile.save(file, ConfigLines.toBytes(lines));
   }
 
   private boolean holdsSupervisorLogin() {

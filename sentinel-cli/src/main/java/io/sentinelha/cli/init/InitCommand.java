@@ -1,6 +1,7 @@
 package io.sentinelha.cli.init;
 
 import io.sentinelha.cli.client.CommandFailedException;
+import io.sentinelha.cli.client.SupervisorClient;
 import io.sentinelha.resp.lines.IoReason;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -34,7 +35,7 @@ import picocli.CommandLine.Spec;
           + " changed: the command prints what to run.",
       "",
       "A later run adds machines, with the same authority and secrets. It asks the running group"
-          + " for its master, and checks the saved secrets. With another --write-safety, it changes the running group."
+          + " for its master, users and settings, and checks the saved secrets. With another --write-safety, it changes the running group."
     },
     parameterListHeading = "%n",
     exitCodeListHeading = "%nExit status:%n",
@@ -163,7 +164,11 @@ public final class InitCommand implements Callable<Integer> {
     if (!missing.isEmpty()) {
       boolean onlyUpdates = renews || changesLevel || !steps.isEmpty();
       Host master = master(plan, saved.isEmpty(), directory, onlyUpdates ? List.of() : missing);
-      missing.forEach(host -> machines.add(new MachineFiles(plan, directory, host, master)));
+      Optional<LiveSettings> live =
+          Optional.of(directory.profile())
+              .filter(_ -> saved.isPresent() && masterHost.isEmpty() && !changesLevel)
+              .map(profile -> LiveSettings.read(SupervisorClient.ofProfile(profile), plan.name()));
+      missing.forEach(host -> machines.add(new MachineFiles(plan, directory, host, master, live)));
     }
     LevelChange levelChange = new LevelChange(plan, directory);
     boolean needsScripts =
@@ -179,6 +184,23 @@ public final class InitCommand implements Callable<Integer> {
                 authorityStep.isPresent() ? proxyMachines.existing().stream() : Stream.empty())
             .distinct()
             .toList();
+    Retirement retirement =
+        new Retirement(
+            plan,
+            directory,
+            saved.stream()
+                .flatMap(earlier -> earlier.hosts().stream())
+                .filter(host -> !plan.hosts().contains(host))
+                .toList());
+    List<Host> outdated =
+        saved.isEmpty()
+            ? List.of()
+            : retirement.outdated(
+                Stream.concat(plan.hosts().stream(), proxyMachines.existing().stream()).toList());
+    List<String> laterCommands =
+        new ArrayList<>(
+            changesLevel && masterHost.isPresent() ? levelChange.commands() : List.of());
+    laterCommands.replaceAll(command -> "sentinel " + command);
     List<String> warnings = new ArrayList<>();
     if (!isDryRun) {
       // First, so that the same command can be repeated after a failure.
@@ -199,6 +221,12 @@ public final class InitCommand implements Callable<Integer> {
           authorityStep.isPresent() ? authority.hostsToRenew() : renews ? plan.hosts() : missing;
       writer.write(changed, renewed, machines, authorityStep.isPresent());
       proxyMachines.write(proxyHosts, output::progress);
+      retirement.update(outdated);
+      List<String> removals = retirement.removeDead(masterHost.isEmpty(), output::progress);
+      if (!removals.isEmpty()) {
+        laterCommands.add("sentinel wait " + plan.name());
+        laterCommands.addAll(removals);
+      }
       if (changesLevel) {
         levelChange.updateMachines();
       }
@@ -224,7 +252,7 @@ public final class InitCommand implements Callable<Integer> {
         new NextSteps(
             plan,
             directory,
-            Stream.concat(changed.stream(), proxyHosts.stream()).toList(),
+            Stream.of(changed, proxyHosts, outdated).flatMap(List::stream).distinct().toList(),
             reloads,
             linkStep,
             changesLevel,
@@ -232,7 +260,7 @@ public final class InitCommand implements Callable<Integer> {
             saved.isEmpty() && !options.hasLevel()
                 ? Optional.of(defaultLevelNote(plan))
                 : Optional.empty(),
-            changesLevel && masterHost.isPresent() ? levelChange.commands() : List.of()),
+            laterCommands),
         new ReplacementGuide(steps),
         warnings);
   }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import io.sentinelha.core.acl.StandardUser;
+import io.sentinelha.core.engine.AcceptedDifferences;
 import io.sentinelha.resp.file.BoundedFiles;
 import io.sentinelha.resp.lines.ConfigTokens;
 import java.io.IOException;
@@ -17,18 +18,20 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** The text of one machine's configuration files and of its installation script. */
-record MachineFiles(GroupPlan plan, GroupDirectory directory, Host host, Host master) {
+record MachineFiles(
+    GroupPlan plan, GroupDirectory directory, Host host, Host master, Optional<LiveSettings> live) {
 
   static final String SCRIPT = "install.sh";
   static final String SUPERVISOR_CONFIG = "sentinel.conf";
 
   static final String PROXY_CONFIG = "proxy.conf";
   private static final String HOOKS = "hooks.conf";
-  private static final String HOOK_PROFILE = "hooks.profile";
+  static final String HOOK_PROFILE = "hooks.profile";
   static final String OWN_DIRECTORY = "/etc/sentinel-ha";
 
   /** Each file by its name; the script comes last, and marks the directory as complete. */
@@ -80,10 +83,10 @@ record MachineFiles(GroupPlan plan, GroupDirectory directory, Host host, Host ma
         List.of(
             "",
             "# The append-only file is loaded with the rights of 'default', even if it is off."));
-    if (!directory.hasDefaultUser()) {
-      lines.add("user default off ~* &* +@all");
-    }
-    lines.addAll(users(user -> user.rulesOnDataNodes(plan.isBundled())));
+    lines.addAll(
+        live.isPresent()
+            ? live.get().serverUsers()
+            : users("off ~* &* +@all", user -> user.rulesOnDataNodes(plan.isBundled())));
     lines.addAll(login("masteruser", "masterauth", StandardUser.REPLICATION));
     lines.add("replica-announce-ip " + host);
     if (!host.equals(master)) {
@@ -106,6 +109,10 @@ record MachineFiles(GroupPlan plan, GroupDirectory directory, Host host, Host ma
     lines.add("aof-timestamp-enabled yes");
     if (plan.level() == GroupPlan.Level.LINEARIZABLE) {
       lines.add("sync-reads yes");
+    }
+    if (live.isPresent()) {
+      lines.addAll(List.of("", "# As on the running master."));
+      lines.addAll(live.get().serverLines());
     }
     return lines;
   }
@@ -132,10 +139,10 @@ record MachineFiles(GroupPlan plan, GroupDirectory directory, Host host, Host ma
       lines.addAll(List.of("sentinel resolve-hostnames yes", "sentinel announce-hostnames yes"));
     }
     lines.add("");
-    if (!directory.hasDefaultUser()) {
-      lines.add("user default off");
-    }
-    lines.addAll(users(StandardUser::rulesOnSupervisors));
+    lines.addAll(
+        live.isPresent()
+            ? live.get().supervisorUsers()
+            : users("off", StandardUser::rulesOnSupervisors));
     lines.addAll(login("sentinel sentinel-user", "sentinel sentinel-pass", StandardUser.PEER));
 
     lines.addAll(List.of("", "metrics-port 9121", "metrics-bind " + plan.metricsBind()));
@@ -147,11 +154,22 @@ record MachineFiles(GroupPlan plan, GroupDirectory directory, Host host, Host ma
 
     lines.add("");
     lines.add(
-        setting("monitor") + " " + master + " " + GroupPlan.SERVER_PORT + " " + plan.quorum());
+        setting("monitor")
+            + " "
+            + master
+            + " "
+            + GroupPlan.SERVER_PORT
+            + " "
+            + present("quorum", Integer.toString(plan.quorum())));
     lines.addAll(login(setting("auth-user"), setting("auth-pass"), StandardUser.SUPERVISOR));
-    lines.add(setting("down-after-milliseconds") + " 5000");
+    lines.add(
+        setting("down-after-milliseconds") + " " + present("down-after-milliseconds", "5000"));
     lines.add(setting("connection-refused-down-after-milliseconds") + " 300");
-    lines.add(setting("failover-timeout") + " 60000");
+    lines.add(setting("failover-timeout") + " " + present("failover-timeout", "60000"));
+    String accepted = present(AcceptedDifferences.OPTION, "");
+    if (!accepted.isEmpty()) {
+      lines.add(setting(AcceptedDifferences.OPTION) + " " + quote(accepted));
+    }
     lines.add(setting("write-safety") + " " + plan.level());
     if (plan.confirmations() > 1) {
       lines.add(setting("min-replicas-to-write") + " " + plan.confirmations());
@@ -170,6 +188,11 @@ record MachineFiles(GroupPlan plan, GroupDirectory directory, Host host, Host ma
 
   private String setting(String name) {
     return "sentinel " + name + " " + plan.name();
+  }
+
+  /** The value of the running supervisors, if they were asked. */
+  private String present(String name, String initial) {
+    return live.map(group -> group.supervisorSettings().get(name)).orElse(initial);
   }
 
   private List<String> proxy() throws IOException {
@@ -239,9 +262,12 @@ record MachineFiles(GroupPlan plan, GroupDirectory directory, Host host, Host ma
   }
 
   /** With hashes, so that no machine has the passwords of operators and applications. */
-  private List<String> users(Function<StandardUser, String> rules)
+  private List<String> users(String unusedDefault, Function<StandardUser, String> rules)
       throws IOException, NoSuchAlgorithmException {
     List<String> lines = new ArrayList<>();
+    if (!directory.hasDefaultUser()) {
+      lines.add("user default " + unusedDefault);
+    }
     for (StandardUser user : directory.users()) {
       if (!rules.apply(user).isEmpty()) {
         byte[] password = directory.secret(user.userName()).getBytes(UTF_8);

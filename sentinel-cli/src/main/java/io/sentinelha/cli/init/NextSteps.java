@@ -19,7 +19,7 @@ record NextSteps(
     boolean hasNewLevel,
     Optional<String> userCommand,
     Optional<String> levelNote,
-    List<String> levelCommands) {
+    List<String> laterCommands) {
 
   /** What a run has done about the link to a source. */
   enum Link {
@@ -68,7 +68,7 @@ record NextSteps(
       commands.add(
           "sentinel set %s standby-link %s --all".formatted(plan.name(), GroupPlan.LINK_ADDRESS));
     }
-    levelCommands.forEach(command -> commands.add("sentinel " + command));
+    commands.addAll(laterCommands);
     commands.add("sentinel doctor");
     return commands;
   }
@@ -97,7 +97,7 @@ record NextSteps(
     }
     out.println(
         hasNewLevel
-            ? levelCommands.isEmpty()
+            ? laterCommands.isEmpty()
                 ? "\nThe running group has the new level. Check it:\n"
                 : "\nThen change the running group, and check it:\n"
             : "\nThen check the group. Its members need about 15 s to find each other:\n");

@@ -105,7 +105,7 @@ final class PlanOptions {
       names = "--remove",
       paramLabel = "HOST",
       split = ",",
-      description = "Leave a retired machine out of the profile and of new files.")
+      description = "Retire a machine. If it is down, this also removes it from the running group.")
   private List<String> retired = new ArrayList<>();
 
   @Option(

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -50,7 +51,7 @@ record ProxyMachines(GroupPlan plan, GroupDirectory directory) {
             BoundedFiles.text(new CertificateAuthority(directory).certificateFile()));
       }
       for (Map.Entry<String, String> file :
-          new MachineFiles(plan, directory, host, host).proxyOnly().entrySet()) {
+          new MachineFiles(plan, directory, host, host, Optional.empty()).proxyOnly().entrySet()) {
         GroupDirectory.write(target.resolve(file.getKey()), file.getValue());
       }
     }

@@ -5,7 +5,6 @@ import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.mapping;
 
 import io.sentinelha.cli.client.CommandFailedException;
-import io.sentinelha.cli.client.Connection;
 import io.sentinelha.cli.client.DataGroup;
 import io.sentinelha.cli.client.ErrorReplyException;
 import io.sentinelha.cli.client.GroupAddresses;
@@ -18,12 +17,10 @@ import io.sentinelha.cli.settings.PasswordSides.Side;
 import io.sentinelha.core.acl.AclRules;
 import io.sentinelha.core.acl.StandardUser;
 import io.sentinelha.core.engine.Credentials;
-import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.TextValidator;
 import io.sentinelha.core.status.RemedyCommands;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -76,22 +73,11 @@ public final class ChangePasswordCommand extends GroupChangeCommand {
   private Optional<Side> only = Optional.empty();
 
   @Mixin private NewPassword source = new NewPassword();
-
-  private final List<SupervisorState> supervisors = new ArrayList<>();
   private String user = "";
   private String password = "";
 
   /** The other masters that share the old password, and still need their first run. */
   private List<String> behind = List.of();
-
-  @Override
-  public Integer call() {
-    try {
-      return super.call();
-    } finally {
-      supervisors.forEach(SupervisorState::close);
-    }
-  }
 
   @Override
   void parse() {
@@ -215,22 +201,8 @@ public final class ChangePasswordCommand extends GroupChangeCommand {
     return shared;
   }
 
-  /** The operator's own supervisor comes last, so that an interrupted run can be repeated. */
-  private void connectToSupervisors() {
-    List<SupervisorClient> all = new ArrayList<>(target.peers(master.get()));
-    all.add(target);
-    for (SupervisorClient supervisor : all) {
-      Endpoint address = supervisor.endpoint();
-      try {
-        supervisors.add(open(supervisor));
-        report.record(address, Result.UNCHANGED, "");
-      } catch (IOException e) {
-        report.record(address, Result.UNREACHABLE, Connection.reason(e));
-      }
-    }
-  }
-
-  private SupervisorState open(SupervisorClient supervisor) throws IOException {
+  @Override
+  SupervisorState open(SupervisorClient supervisor) throws IOException {
     try {
       return SupervisorState.open(supervisor);
     } catch (ErrorReplyException e) {

@@ -2,13 +2,18 @@ package io.sentinelha.cli.settings;
 
 import io.sentinelha.cli.client.ClientCommand;
 import io.sentinelha.cli.client.CommandFailedException;
+import io.sentinelha.cli.client.Connection;
 import io.sentinelha.cli.client.Consent;
 import io.sentinelha.cli.client.DataGroup;
 import io.sentinelha.cli.client.GroupAddresses;
 import io.sentinelha.cli.client.InterruptHook;
 import io.sentinelha.cli.client.MasterName;
 import io.sentinelha.cli.client.Progress;
+import io.sentinelha.cli.client.SupervisorClient;
+import io.sentinelha.cli.settings.ChangeReport.Result;
+import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.TextValidator;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -77,6 +82,9 @@ public abstract class GroupChangeCommand extends ClientCommand {
 
   final ChangeReport report = new ChangeReport();
 
+  /** Those to which the command has connected. */
+  final List<SupervisorState> supervisors = new ArrayList<>();
+
   /** Reads the arguments after the master's name, before any connection is made. */
   abstract void parse();
 
@@ -107,6 +115,7 @@ public abstract class GroupChangeCommand extends ClientCommand {
         carryOut(plan(nodes));
       } finally {
         nodes.forEach(NodeState::close);
+        supervisors.forEach(SupervisorState::close);
       }
     }
     printTable("NodeChangeList", report.items(), List.of("node", "result", "detail"));
@@ -183,5 +192,24 @@ public abstract class GroupChangeCommand extends ClientCommand {
         .formatted(
             master.get(),
             String.join(", ", nodes.stream().map(node -> node.address().toString()).toList()));
+  }
+
+  /** The operator's own supervisor comes last, so that an interrupted run can be repeated. */
+  final void connectToSupervisors() {
+    List<SupervisorClient> all = new ArrayList<>(target.peers(master.get()));
+    all.add(target);
+    for (SupervisorClient supervisor : all) {
+      Endpoint address = supervisor.endpoint();
+      try {
+        supervisors.add(open(supervisor));
+        report.record(address, Result.UNCHANGED, "");
+      } catch (IOException e) {
+        report.record(address, Result.UNREACHABLE, Connection.reason(e));
+      }
+    }
+  }
+
+  SupervisorState open(SupervisorClient supervisor) throws IOException {
+    return SupervisorState.open(supervisor);
   }
 }

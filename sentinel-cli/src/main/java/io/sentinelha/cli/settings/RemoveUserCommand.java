@@ -2,8 +2,10 @@ package io.sentinelha.cli.settings;
 
 import io.sentinelha.cli.client.CommandFailedException;
 import io.sentinelha.core.acl.AclRules;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -14,7 +16,7 @@ import picocli.CommandLine.Parameters;
       "Deletes an ACL user on every data node of a group, and saves that.",
       "",
       "The user's clients are disconnected. It refuses the users of the supervisors, the"
-          + " replicas and the proxies, and your own."
+          + " replicas and the proxies, and your own. An operator's login ends on the supervisors too."
     },
     footer = "  sentinel remove-user mymaster reports")
 public final class RemoveUserCommand extends GroupChangeCommand {
@@ -51,6 +53,7 @@ public final class RemoveUserCommand extends GroupChangeCommand {
           .ifPresent(who -> refuse("on " + node.address() + ", " + who));
     }
     Plan plan = new Plan();
+    removeOperator(nodes.get(0), plan);
     if (nodes.stream().anyMatch(node -> node.hasUser(user))) {
       plan.step("will delete the user '%s' in %s".formatted(user, describe(nodes)))
           .destroys(
@@ -62,5 +65,29 @@ public final class RemoveUserCommand extends GroupChangeCommand {
     nodes.forEach(node ->
         plan.change(new NodeChange(node, NodeChange.Edit.user(node, user, Optional.empty()))));
     return plan;
+  }
+
+  /** An operator has one password on both sides. Another user of that name is not this one. */
+  private void removeOperator(NodeState source, Plan plan) {
+    if (!source.user(user).mayRun("acl|setuser", Set.of("admin", "dangerous", "slow")::contains)) {
+      return;
+    }
+    connectToSupervisors();
+    for (SupervisorState supervisor : supervisors) {
+      if (!Collections.disjoint(supervisor.user(user).hashes(), source.user(user).hashes())) {
+        if (supervisor.peerUser().equals(user)
+            || OperatorLogin.name(target.access().supervisorLogin()).equals(user)) {
+          refuse(
+              "you or the supervisors log in to %s as '%s'".formatted(supervisor.address(), user));
+        }
+        List<String> undo = RuleValidation.setUser(user, supervisor.user(user).definition());
+        plan.step(
+                "will delete the user '%s' on the supervisor %s"
+                    .formatted(user, supervisor.address()))
+            .change(
+                new NodeChange(
+                    supervisor, new NodeChange.Edit(List.of("ACL", "DELUSER", user), undo)));
+      }
+    }
   }
 }

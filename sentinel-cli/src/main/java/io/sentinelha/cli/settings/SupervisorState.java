@@ -46,6 +46,10 @@ final class SupervisorState extends GroupMember {
     return id;
   }
 
+  boolean hasUser(String name) {
+    return users.containsKey(name);
+  }
+
   AclRules user(String name) {
     return users.getOrDefault(name, AclRules.NONE);
   }

@@ -1,8 +1,9 @@
 #!/bin/sh
 # Installs the files of this directory on its machine, and starts the services. Run it as root,
 # after installing the Debian packages. It changes nothing unless all checks pass. It can be run
-# again: once it has succeeded, it replaces only the certificates, the link, the hello secret and
-# the write-safety, and only if init has changed them. It keeps a copy of each file that it replaces.
+# again: once it has succeeded, it replaces only the certificates, the link, the hello secret, the
+# write-safety and the supervisors' addresses, and only if init has changed them.
+# It keeps a copy of each file that it replaces.
 # After a success it removes its own files, unless they are in the directory of init.
 set -eu
 # SETTINGS
@@ -341,10 +342,28 @@ update_hello_secret() {
   restart_supervisor "its hello secret"
 }
 
-# For a machine without a server. A later run brings only another authority.
+# add_supervisors FILE DIRECTIVE: takes init's list if it has a supervisor that the installed one
+# lacks. A running proxy has found them all, so nothing restarts.
+add_supervisors() {
+  if [ ! -f "$1" ] || [ ! -f "$etc/$1" ]; then return; fi
+  wanted=$(sed -n "s/^$2 //p" "$1")
+  for address in $(echo "$wanted" | tr , '\n' | tr -d '[]'); do
+    tr -d '[]' <"$etc/$1" | grep -aq "^$2 \(.*[ ,]\)\?$address" && continue
+    cp -p "$etc/$1" "$etc/$1.new"
+    awk -v section="$(grep -am1 '^master ' "$1")" -v name="$2" -v list="$wanted" '
+      BEGIN { inside = (section == "") }
+      $1 == "master" { inside = ($1 " " $2 == section) }
+      { print (inside && $1 == name) ? name " " list : $0 }' "$etc/$1" >"$etc/$1.new"
+    replace "$etc/$1"
+    return
+  done
+}
+
+# For a machine without a server. A later run brings only another authority, or other supervisors.
 install_proxy_only() {
   if is_installed $etc/proxy.conf && systemctl is-active --quiet sentinel-ha-proxy; then
     put sentinel-ha $etc ca.crt
+    add_supervisors proxy.conf sentinels
     return
   fi
   is_installed $etc/proxy.conf ||
@@ -370,6 +389,8 @@ fi
 if is_installed $etc/installed && is_installed $etc/sentinel.conf; then
   update_level
   update_hello_secret
+  add_supervisors proxy.conf sentinels
+  add_supervisors hooks.profile supervisors
   for_each_service update_certificates
   update_link
   mark_installed

@@ -2,6 +2,7 @@ package io.sentinelha.core.status.nodeconfig;
 
 import static java.util.stream.Collectors.joining;
 
+import io.sentinelha.core.acl.AclRules;
 import io.sentinelha.core.engine.AcceptedDifferences;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.KeyStats;

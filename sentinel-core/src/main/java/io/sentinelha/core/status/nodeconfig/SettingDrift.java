@@ -68,7 +68,7 @@ public final class SettingDrift {
    * Settings that decide which data a node keeps, and settings that change what clients see.
    * Omitted are those that only tune speed, encodings or logs, and those that identify a node.
    */
-  private static final List<String> COMPARED =
+  public static final List<String> COMPARED =
       List.of(
           "maxmemory",
           "maxmemory-policy",
