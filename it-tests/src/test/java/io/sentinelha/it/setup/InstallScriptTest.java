@@ -238,6 +238,22 @@ final class InstallScriptTest {
   }
 
   @Test
+  void aMachineThatOutlivesTheOthersGetsThePresentSupervisorsWithoutARestart() throws IOException {
+    init("old --hosts master,replica,third --no-tls");
+    install("old/master");
+    machine.forgetRequests();
+
+    init("old --hosts fourth,fifth --remove replica,third --master-host master");
+    install("old/master");
+
+    for (String file : new String[] {"proxy.conf", "hooks.profile"}) {
+      assertThat(machine.run("cat", "/etc/sentinel-ha/" + file))
+          .contains("master:26379,fourth:26379,fifth:26379");
+    }
+    assertThat(Service.values()).noneMatch(machine::isRequested);
+  }
+
+  @Test
   void aChangedLevelReachesOnlyThisGroupsSectionOfTheProxyAndOnlyOnce() throws IOException {
     String proxy = "/etc/sentinel-ha/proxy.conf";
     init("level --hosts master,replica,third --no-tls --write-safety guarded");

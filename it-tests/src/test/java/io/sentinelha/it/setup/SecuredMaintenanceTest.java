@@ -255,6 +255,42 @@ final class SecuredMaintenanceTest {
   }
 
   @Test
+  void aNewMachineGetsThePresentUsersAndSettings() throws IOException {
+    group.awaitFormed();
+    String password = secret("app").toString();
+    succeeds("set-user", NAME, "billing", "on", "~bill:*", "+get", "--new-password-file", password);
+    succeeds("set-server", NAME, "maxmemory", "321mb", "--yes");
+    Path copy = group.files().resolveSibling("grown");
+    group.master().run("cp", "-a", group.files().toString(), copy.toString());
+
+    succeeds("init", "grown", "--hosts", "198.18.0.98");
+
+    assertThat(group.master().run("grep", "-rh", "", copy.resolve("198.18.0.98").toString()))
+        .containsPattern("user billing on .*~bill:\\*")
+        .containsPattern("maxmemory \"?" + 321 * 1024 * 1024);
+  }
+
+  @Test
+  void aPersonalLoginIsNamedInTheHistoryUntilItIsRemoved() throws IOException {
+    group.awaitFormed();
+    succeeds("add-operator", NAME, "alice", "alice.profile");
+
+    succeeds("switchover", NAME, "--profile", "alice.profile");
+
+    group.awaitFormed();
+    assertThat(String.join("\n", succeeds("explain").out())).contains("alice at ");
+    succeeds("remove-user", NAME, "alice", "--yes");
+    for (Machine machine : group.machines()) {
+      for (Service service : List.of(Service.REDIS, Service.SUPERVISOR)) {
+        assertThat(RespClient.elements(call(machine, service, "ACL", "USERS")))
+            .extracting(RespClient::text)
+            .contains("admin")
+            .doesNotContain("alice");
+      }
+    }
+  }
+
+  @Test
   void aLocalClientNeedsOnlyAPasswordAndCannotAdminister() throws IOException {
     Machine machine = group.machines().get(1);
     String client = "REDISCLI_AUTH=" + password("default") + " redis-cli -p 7378 ";

@@ -3,8 +3,11 @@ package io.sentinelha.cli.init;
 import static io.sentinelha.core.status.RemedyCommands.quote;
 
 import io.sentinelha.cli.client.CommandFailedException;
+import io.sentinelha.cli.client.Connection;
 import io.sentinelha.cli.client.GroupStatus;
+import io.sentinelha.cli.client.Poll;
 import io.sentinelha.cli.client.SupervisorClient;
+import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.resp.file.BoundedFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,6 +24,9 @@ import java.util.stream.Stream;
 record Retirement(GroupPlan plan, GroupDirectory directory, List<Host> retired) {
   /** Longer than the supervisor's own timeout for a change of its members. */
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
+
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
   private static final Pattern SUPERVISORS = Pattern.compile("(?m)^(sentinels|supervisors) (.*)$");
 
@@ -39,7 +45,7 @@ record Retirement(GroupPlan plan, GroupDirectory directory, List<Host> retired) 
           List.of(
               new Removal("remove-replica", host.withPort(GroupPlan.SERVER_PORT)),
               new Removal("remove-supervisor", host.withPort(GroupPlan.SUPERVISOR_PORT)))) {
-        if (!mayContact || !removeIfDown(removal, progress)) {
+        if (!mayContact || !removeIfDown(host, removal, progress)) {
           left.add(
               "sentinel %s %s %s"
                   .formatted(removal.subcommand, plan.name(), quote(removal.address)));
@@ -49,19 +55,11 @@ record Retirement(GroupPlan plan, GroupDirectory directory, List<Host> retired) 
     return left;
   }
 
-  private boolean removeIfDown(Removal removal, Consumer<String> progress) {
+  private boolean removeIfDown(Host host, Removal removal, Consumer<String> progress) {
     try {
       SupervisorClient supervisor = SupervisorClient.ofProfile(directory.profile());
-      GroupStatus group = supervisor.group(plan.name());
-      Stream<String> answering =
-          Stream.concat(
-              group.nodes().stream()
-                  .filter(GroupStatus.Node::isAnswering)
-                  .map(GroupStatus.Node::address),
-              group.supervisors().stream()
-                  .filter(peer -> !peer.isDown())
-                  .map(GroupStatus.Peer::address));
-      if (answering.anyMatch(removal.address::equals)) {
+      Poll poll = Poll.every(POLL_INTERVAL).atMost(timeToNotice(supervisor, host));
+      if (!poll.until(() -> !answers(supervisor.group(plan.name()), removal.address))) {
         return false;
       }
       supervisor.request(TIMEOUT, List.of(removal.subcommand, plan.name(), removal.address));
@@ -71,6 +69,25 @@ record Retirement(GroupPlan plan, GroupDirectory directory, List<Host> retired) 
       progress.accept("Could not remove " + removal.address + " yet: " + e.text());
       return false;
     }
+  }
+
+  /** A machine that has just died still counts as up at the supervisors. */
+  private Duration timeToNotice(SupervisorClient supervisor, Host host) {
+    try (Connection _ =
+        supervisor.connectToDataNode(
+            Endpoint.parse(host.withPort(GroupPlan.SERVER_PORT)).orElseThrow(), CONNECT_TIMEOUT)) {
+      return Duration.ZERO;
+    } catch (IOException e) {
+      return CONNECT_TIMEOUT.plusMillis(
+          Long.parseLong(supervisor.group(plan.name()).setting("down-after-milliseconds")));
+    }
+  }
+
+  private static boolean answers(GroupStatus group, String address) {
+    return group.nodes().stream()
+            .anyMatch(node -> node.isAnswering() && node.address().equals(address))
+        || group.supervisors().stream()
+            .anyMatch(peer -> !peer.isDown() && peer.address().equals(address));
   }
 
   /**

@@ -7,6 +7,7 @@ import static io.sentinelha.core.status.FindingCode.LOGIN_REFUSED;
 import static io.sentinelha.core.status.FindingCode.MASTER_IS_REPLICA;
 import static io.sentinelha.core.status.FindingCode.MASTER_UNREACHABLE;
 import static io.sentinelha.core.status.FindingCode.MAX_CLIENTS;
+import static io.sentinelha.core.status.FindingCode.MEMORY_HIGH;
 import static io.sentinelha.core.status.FindingCode.OUTAGE;
 import static io.sentinelha.core.status.FindingCode.OUT_OF_MEMORY;
 import static io.sentinelha.core.status.FindingCode.PAUSED;
@@ -60,6 +61,18 @@ final class MasterCases {
     group.useTls();
     group.useSupervisorUser();
     refusedWrites(group);
+  }
+
+  @Ends(MEMORY_HIGH)
+  static void nearlyFullMaster(RemedyGroup group) throws Exception {
+    group.start(2, 1);
+    group.onServers("CONFIG SET repl-backlog-size 16kb");
+    for (int i = 0; i < 60; i++) {
+      group.server(0).send("SETRANGE key" + i + " 900000 x");
+    }
+    long used = Long.parseLong(group.server(0).info().get("used_memory"));
+    group.onServers("CONFIG SET maxmemory " + used * 105 / 100);
+    group.see(MEMORY_HIGH).paste("set-server");
   }
 
   @Ends(SETTING_DRIFT)

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.engine.machine.EngineFixture;
 import io.sentinelha.core.status.Finding;
+import io.sentinelha.core.status.FindingCode;
 import io.sentinelha.core.status.HealthVerdict;
 import io.sentinelha.core.status.Observations;
 import io.sentinelha.core.whatif.Confirmations;
@@ -82,5 +83,18 @@ final class WriteFindingsTest {
     engine.connect(EngineFixture.MASTER);
     engine.answerInfo(EngineFixture.MASTER, ("role:master " + fields).replace(" ", "\r\n"));
     return HealthChecks.report(engine.view(), engine.now()).masters().get(0);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "used_memory:8000000 maxmemory_policy:noeviction, false",
+    "used_memory:8600000 maxmemory_policy:noeviction, true",
+    "used_memory:8600000 maxmemory_policy:allkeys-lru db0:keys=5, false"
+  })
+  void aWarningComesBeforeTheLimitUnlessTheMasterEvicts(String fields, boolean warns) {
+    HealthVerdict verdict = verdict("maxmemory:9000000 " + fields);
+
+    assertThat(verdict.isWritable()).isTrue();
+    assertThat(verdict.findings().stream().anyMatch(FindingCode.MEMORY_HIGH::is)).isEqualTo(warns);
   }
 }

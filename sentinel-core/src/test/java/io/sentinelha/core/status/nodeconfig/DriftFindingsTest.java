@@ -160,4 +160,20 @@ final class DriftFindingsTest {
     assertThat(accepting("").findings(node(MASTER, "tls-auth-clients-user=CN", closed), replicas))
         .isEmpty();
   }
+
+  @Test
+  void aMasterIsNotCopiedOverTwoReplicasThatAgree() {
+    String user = "user billing on nopass";
+
+    List<Finding> found =
+        accepting("")
+            .findings(
+                node(MASTER, "", OPEN),
+                List.of(
+                    node(FIRST, "timeout=5", OPEN, user), node(SECOND, "timeout=5", OPEN, user)));
+
+    assertThat(found)
+        .hasSize(4)
+        .allSatisfy(one -> assertThat(one.remedy()).endsWith("--to " + MASTER));
+  }
 }
