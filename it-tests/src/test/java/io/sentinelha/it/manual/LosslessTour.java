@@ -81,10 +81,7 @@ final class LosslessTour {
 
     begin();
     kill(3);
-    showWhen(
-        "redis-dead-machine",
-        "status | grep 'replica set:'",
-        "2 of 2 members in sync; a failover works");
+    showWhen("redis-dead-machine", "status | grep 'replica set:'", "2 of 2 members in sync");
     kill(1);
     restart(1);
     showOrders("redis-dead-machine");

@@ -20,12 +20,13 @@ final class LiveOverviewTest {
 
   private TimedView viewWithPingsInFlight() {
     engine.feed(new Event.Set(1, EngineFixture.NAME, List.of("quorum", "1")));
-    engine.connect(EngineFixture.MASTER);
+    engine.reach(EngineFixture.MASTER);
     engine.answerInfo(
         EngineFixture.MASTER, "role:master\r\nslave0:ip=10.0.0.2,port=6379,state=online");
-    engine.connect(REPLICA);
+    engine.reach(REPLICA);
     engine.answerInfo(
         REPLICA, "role:slave\r\nmaster_host:10.0.0.1\r\nmaster_port:6379\r\nmaster_link_status:up");
+    engine.advance(600); // The next pings go out.
     assertThat(engine.master().replicas().get(0).link().unansweredSince()).isNotNegative();
     return new TimedView(engine.view(), engine.now());
   }

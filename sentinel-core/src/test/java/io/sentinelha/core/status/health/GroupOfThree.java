@@ -41,10 +41,10 @@ public final class GroupOfThree {
   public GroupOfThree(String writeSafety) {
     isBundled = writeSafety.equals("lossless");
     set("quorum", "1", "write-safety", writeSafety);
-    engine.connect(MASTER);
+    engine.reach(MASTER);
     engine.answerInfo(MASTER, info(MASTER));
-    engine.connect(FIRST);
-    engine.connect(SECOND);
+    engine.reach(FIRST);
+    engine.reach(SECOND);
   }
 
   GroupOfThree set(String... options) {
@@ -69,13 +69,16 @@ public final class GroupOfThree {
     polled();
     stopped.add(node);
     engine.closed(engine.channel(node), Event.Cause.REFUSED);
+    // A link that has worked counts as lost only when the next attempt fails too.
+    after(500);
+    engine.closed(engine.channel(node), Event.Cause.REFUSED);
     return this;
   }
 
   GroupOfThree restarted(Endpoint node) {
     stopped.remove(node);
     engine.advance(500);
-    engine.connect(node);
+    engine.reach(node);
     return with(node, "run_id:" + "f".repeat(40));
   }
 

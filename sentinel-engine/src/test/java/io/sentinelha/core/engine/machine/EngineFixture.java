@@ -194,6 +194,13 @@ public final class EngineFixture {
     opened(channel(node));
   }
 
+  /** Connects, and answers the first PING, after which the node counts as running. */
+  public void reach(Endpoint node) {
+    connect(node);
+    Effect.Open open = channel(node);
+    feed(new Event.PingAnswered(open.link(), open.attempt(), Event.PingReply.PONG));
+  }
+
   public void opened(Effect.Open open) {
     feed(new Event.ChannelOpened(open.link(), open.kind(), open.attempt(), "10.0.0.8"));
   }
