@@ -8,6 +8,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.EventLoop;
 import io.netty.handler.ssl.SslContext;
+import io.netty.util.ReferenceCountUtil;
 import io.sentinelha.proxy.routing.Backend;
 import io.sentinelha.proxy.session.SharedLogin;
 import io.sentinelha.proxy.session.SharedStream;
@@ -15,18 +16,22 @@ import io.sentinelha.proxy.session.SharedStream.Stage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One connection to the master that carries the writes of many clients. Those that are ready in one
- * pass of the event loop leave in one packet.
+ * One connection to the master that carries the writes of many clients, one packet at a time.
+ *
+ * <p>Between two syncs of its file, a server reads at most 16 kB or one TLS record from each
+ * connection. So every further packet in flight would wait for a sync of its own.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // Every failure ends in channelInactive.
 final class SharedConnection extends ChannelInboundHandlerAdapter {
-  private static final int PACKET_BYTES = 64 << 10;
+  /** Leaves room for one more client's requests. Further clients use their own connections. */
+  private static final int FULL_PACKET_BYTES = (16 << 10) - SharedStream.MAX_TURN_BYTES;
 
   private final EventLoop loop;
   private final SharedStream stream;
   private final Channel channel;
   private final Runnable flushTask = this::flush;
   private @Nullable ByteBuf queued;
+  private int queuedTurns;
   private boolean isFlushScheduled;
   private boolean hasReplied = true;
   private boolean isStalled;
@@ -50,7 +55,9 @@ final class SharedConnection extends ChannelInboundHandlerAdapter {
 
   /** A connection that is stuck delays only the writes that it already has. */
   boolean takesWrites() {
-    return stream.stage() == Stage.READY && !isStalled && channel.isWritable();
+    return stream.stage() == Stage.READY
+        && !isStalled
+        && (queued == null || queued.readableBytes() <= FULL_PACKET_BYTES);
   }
 
   boolean hasEnded() {
@@ -73,9 +80,13 @@ final class SharedConnection extends ChannelInboundHandlerAdapter {
     }
     queued.writeBytes(requests);
     requests.release();
-    if (queued.readableBytes() >= PACKET_BYTES) {
-      flush();
-    } else if (!isFlushScheduled) {
+    queuedTurns++;
+    flushSoon();
+  }
+
+  /** Waits for the end of this pass of the event loop, in which more clients can write. */
+  private void flushSoon() {
+    if (queued != null && !isFlushScheduled && stream.unansweredTurns() <= queuedTurns) {
       isFlushScheduled = true;
       loop.execute(flushTask);
     }
@@ -83,6 +94,7 @@ final class SharedConnection extends ChannelInboundHandlerAdapter {
 
   private void flush() {
     isFlushScheduled = false;
+    queuedTurns = 0;
     ByteBuf packet = queued;
     queued = null;
     if (packet != null) {
@@ -96,7 +108,7 @@ final class SharedConnection extends ChannelInboundHandlerAdapter {
 
   /** Must be called more often than a server's shortest timeout. */
   void keepAlive() {
-    isStalled = !hasReplied && !stream.isAnswered();
+    isStalled = !hasReplied && stream.unansweredTurns() > 0;
     hasReplied = false;
     stream.keepAlive();
   }
@@ -113,11 +125,15 @@ final class SharedConnection extends ChannelInboundHandlerAdapter {
     stream.onData((ByteBuf) message);
     if (hasEnded()) {
       close();
+    } else {
+      flushSoon();
     }
   }
 
   @Override
   public void channelInactive(ChannelHandlerContext ctx) {
+    ReferenceCountUtil.release(queued);
+    queued = null;
     stream.close();
   }
 

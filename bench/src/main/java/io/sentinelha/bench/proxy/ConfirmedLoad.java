@@ -56,7 +56,7 @@ final class ConfirmedLoad implements AutoCloseable {
   /** What counts as one write. In its commands, # stands for the number of a key. */
   enum Write {
     SET(1, "SET key:# " + VALUE),
-    MULTI(9, "MULTI;SET key:# " + VALUE + ";INCR count:#;EXPIRE count:# 600;EXEC"),
+    MULTI(8, "MULTI;SET key:# " + VALUE + ";INCR count:#;EXPIRE count:# 600;EXEC"),
     SCRIPT(1, "EVAL return(redis.call('INCR',KEYS[1])) 1 count:#"),
     XADD(2, "XADD stream MAXLEN ~ 1000 * field " + VALUE),
     SET_8K(1, "SET large:# " + "x".repeat(8_000));

@@ -20,6 +20,9 @@ public final class SharedStream {
   /** The name that CLIENT LIST and the slow log show. */
   public static final String NAME = "sentinel-proxy-shared-writes";
 
+  /** What one client may send at a time. For more, sharing would save little. */
+  public static final int MAX_TURN_BYTES = 2 << 10;
+
   public enum Stage {
     LOGGING_IN,
     READY,
@@ -96,8 +99,8 @@ public final class SharedStream {
     }
   }
 
-  public boolean isAnswered() {
-    return turns.isEmpty();
+  public int unansweredTurns() {
+    return turns.size();
   }
 
   public boolean isAwaited() {

@@ -26,9 +26,6 @@ final class WriteSharing {
               .strip()
               .split("\\s+"));
 
-  /** Of one client at a time. It is far below any limit that a server can have for a request. */
-  static final int MAX_BYTES = 16 << 10;
-
   private static final int MAX_REQUESTS = 64;
 
   /** A server's {@code timeout} is at least a second, and applies to the client's connection. */
@@ -85,7 +82,7 @@ final class WriteSharing {
         && !session.publishingHeld
         && !session.transaction.isInUse()
         && !session.unwaited.usesWait()
-        && session.requests.unsentBytes() <= MAX_BYTES;
+        && session.requests.unsentBytes() <= SharedStream.MAX_TURN_BYTES;
   }
 
   private boolean keepsAlive(SessionContext session) {

@@ -85,7 +85,7 @@ final class WriteSharingTest {
   void norDoLargeInlineOrIncompleteOnes() {
     qualify();
 
-    callOnOwnConnection("SET a " + "x".repeat(WriteSharing.MAX_BYTES));
+    callOnOwnConnection("SET a " + "x".repeat(SharedStream.MAX_TURN_BYTES));
     callOnOwnConnection(Collections.nCopies(65, "DEL a").toArray(String[]::new));
     client.sendRaw(encode("INCR a") + "*2\r\n");
     confirm();
