@@ -76,7 +76,7 @@ final class StockUnsettledSetTest {
   void theFirstSetCountsOnAHigherKOnlyOnceItIsSettled() {
     SimulationRun world =
         SimulationRun.of(7, 3, 2, LosslessGroup.SETTINGS.withWriteSafety(WriteSafety.GUARDED));
-    LosslessGroup group = new LosslessGroup(world);
+    LosslessGroup _ = new LosslessGroup(world);
     world.servers().forEach(LosslessGroup::makeStock);
     world.runUntil("all supervisors know the group", world::isDiscoveryComplete, 15_000);
     List<String> settings = List.of("write-safety", "lossless", "min-replicas-to-write", "2");

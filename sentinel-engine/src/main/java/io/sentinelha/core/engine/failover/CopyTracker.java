@@ -89,19 +89,12 @@ public record CopyTracker(EngineContext ctx, MonitoredMaster master) {
     }
     if (copies().isTracked()) {
       copies().set(node, CopyState.COVERED);
-    } else if (replica.hasKeysUnlike(node) && !node.info().isReplica() && isNewProcess(node)) {
+    } else if (replica.hasKeysUnlike(node)
+        && !node.info().isReplica()
+        && master.protocol().mayTakeMasterForRestarted()) {
       // A master without a role is compared with all servers, and may rightly lack deleted keys.
       copies().set(replica, CopyState.SPARED);
     }
-  }
-
-  /**
-   * Clients can delete keys too. A supervisor that was down must first ask for the saved run ID.
-   */
-  private boolean isNewProcess(DataNode node) {
-    return node.witness.hasRestarted()
-        || (master.hasMajority(peer -> peer.summary.last().isPresent())
-            && !master.stock.memory().witnesses().contains(node.info().runId()));
   }
 
   /**

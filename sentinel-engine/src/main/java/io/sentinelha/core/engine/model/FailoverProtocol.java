@@ -53,6 +53,13 @@ public interface FailoverProtocol {
     return false;
   }
 
+  /**
+   * Whether keys that only a replica has show a restart of the master. Clients can delete keys too.
+   */
+  default boolean mayTakeMasterForRestarted() {
+    return true;
+  }
+
   /** Whether the master may refuse writes for a reason of the protocol, and not of its guard. */
   default boolean explainsRefusedWrites() {
     return false;

@@ -66,6 +66,15 @@ public final class StockProtocol extends ReplicaOfProtocol {
     return new Witnesses(master).isMasterInDoubt();
   }
 
+  /** A supervisor that was down must first ask its peers for the saved run ID. */
+  @Override
+  public boolean mayTakeMasterForRestarted() {
+    DataNode node = master.node();
+    return node.witness.hasRestarted()
+        || (master.hasMajority(peer -> peer.summary.last().isPresent())
+            && !master.stock.memory().witnesses().contains(node.info().runId()));
+  }
+
   @Override
   public boolean expectsPromotion() {
     return master.isIdle()
