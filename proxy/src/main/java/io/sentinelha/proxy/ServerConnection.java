@@ -225,6 +225,9 @@ final class ServerConnection extends ChannelInboundHandlerAdapter
     if (!toMaster && group.isReadOnly(backend)) {
       traits.add(Trait.READ_ONLY);
     }
+    if (backend.mayBeBundled()) {
+      traits.add(Trait.MAY_BE_BUNDLED);
+    }
     if (backend.isSource()) {
       traits.add(Trait.SOURCE);
     }
@@ -238,6 +241,9 @@ final class ServerConnection extends ChannelInboundHandlerAdapter
   }
 
   private void onClosed() {
+    if (shared != null) {
+      shared.flush(); // The client's next connection must not overtake its write.
+    }
     if (stage == Stage.CONNECTING) {
       upstream.retry();
       return;
@@ -303,6 +309,7 @@ final class ServerConnection extends ChannelInboundHandlerAdapter
 
   @Override
   public void onSharedReplies(ByteBuf replies) {
+    shared = null;
     if (isCurrent()) {
       session.onSharedReplies(replies);
       client.settle();

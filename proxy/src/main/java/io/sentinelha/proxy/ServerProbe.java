@@ -128,8 +128,7 @@ final class ServerProbe implements AdminConnection.Listener {
           Backend found =
               isError(reply) && lastBackend != null && lastBackend.socket().equals(remote)
                   ? lastBackend
-                  : new Backend(
-                      remote, RespClient.info(reply).getOrDefault("run_id", ""), isSource);
+                  : backend(remote, RespClient.info(reply));
           backend = found;
           lastBackend = found;
           probe(found);
@@ -360,5 +359,11 @@ final class ServerProbe implements AdminConnection.Listener {
     if (connection != null) {
       connection.close();
     }
+  }
+
+  private Backend backend(InetSocketAddress remote, Map<String, String> info) {
+    String runId = info.getOrDefault("run_id", "");
+    return new Backend(
+        remote, runId, isSource, runId.isEmpty() || info.containsKey("java_version"));
   }
 }

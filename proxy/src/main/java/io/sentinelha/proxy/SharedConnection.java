@@ -92,7 +92,8 @@ final class SharedConnection extends ChannelInboundHandlerAdapter {
     }
   }
 
-  private void flush() {
+  /** Sends the next packet even if the last one is unanswered. */
+  void flush() {
     isFlushScheduled = false;
     queuedTurns = 0;
     ByteBuf packet = queued;

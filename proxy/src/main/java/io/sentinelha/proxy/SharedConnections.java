@@ -55,6 +55,8 @@ final class SharedConnections {
   }
 
   void tick(long now) {
+    // A client that gives up on a stalled master may write again on another connection.
+    connections.values().forEach(SharedConnection::flush);
     if (now >= keepaliveAt) {
       keepaliveAt = now + KEEPALIVE_MILLIS;
       connections.entrySet().removeIf(entry -> closeIfSpent(entry.getKey(), entry.getValue(), now));

@@ -160,6 +160,14 @@ final class ReplyMatcher {
       session.abandon();
       return false;
     }
+    // A bundled server waits for its replicas itself.
+    if (isError
+        && kind != CommandKind.EXEC
+        && session.failures.disconnectsOn(kind)
+        && replies.firstText().startsWith("UNCONFIRMED")) {
+      session.failures.disconnect(ProxyReplies.NOT_REPLICATED);
+      return false;
+    }
     // A pop that has timed out took nothing, so an idle worker does not depend on the replicas.
     boolean timedOut = kind == CommandKind.BLOCKING_WRITE && replies.isNull();
     if (server.gate != null && executed && kind.writes() && !timedOut) {

@@ -147,7 +147,7 @@ final class RequestDispatcher {
     if (server.gate != null
         && (kind == CommandKind.WRITE || kind == CommandKind.MULTI)
         && stopAt == NEVER
-        && server.sharing.trySend(session)) {
+        && server.sharing.trySend(session, server.info)) {
       return true;
     }
     if (kind == CommandKind.SCAN) {

@@ -13,6 +13,10 @@ public record ServerInfo(String id, Set<Trait> traits) {
     CONFIRMS_WRITES,
     /** The proxy has shown its certificate, which the server may have taken for a login. */
     SAW_CERTIFICATE,
+    /**
+     * It may answer a transaction that its replicas have not confirmed by closing the connection.
+     */
+    MAY_BE_BUNDLED,
     /** The connection has the session's state already: see {@link SpareSubscription}. */
     PREPARED,
     /** A replica on which no script can write. */

@@ -48,9 +48,15 @@ final class UnwaitedWrites {
   void prepareWait(Collection<InternalCommand> into) {
     usesWait = true;
     if (fate == Fate.MOVED || isShared) {
+      boolean needsProof = isShared;
       fate = Fate.ON_THIS_CONNECTION;
       isShared = false;
-      into.add(InternalCommand.query(reply -> {}, "PUBLISH", ProxySession.BARRIER_CHANNEL, ""));
+      into.add(
+          InternalCommand.query(
+              reply -> fate = needsProof && reply.isError() ? Fate.POSSIBLY_LOST : fate,
+              "PUBLISH",
+              ProxySession.BARRIER_CHANNEL,
+              ""));
     }
   }
 

@@ -61,12 +61,12 @@ final class WriteSharing {
   }
 
   /** Sends all unsent requests on a shared connection, or none. Returns whether it has. */
-  boolean trySend(SessionContext session) {
+  boolean trySend(SessionContext session, ServerInfo server) {
     if (!hasWritten || !isPlain(session)) {
       return false;
     }
     SharedLogin login = session.state.sharedLogin();
-    int count = login == null ? 0 : countUnsent(session);
+    int count = login == null ? 0 : countUnsent(session, server);
     if (login == null || count == 0 || keepsAlive(session) || !session.effects.mayShare(login)) {
       return false;
     }
@@ -93,10 +93,13 @@ final class WriteSharing {
   }
 
   /** Returns 0 unless they are all complete writes with a short reply, or transactions of such. */
-  private int countUnsent(SessionContext session) {
+  private int countUnsent(SessionContext session, ServerInfo server) {
     RequestLog requests = session.requests;
     RequestScanner ahead = requests.lookAhead();
-    boolean mayBegin = hasExecuted && session.transaction.isPermitted();
+    boolean mayBegin =
+        hasExecuted
+            && session.transaction.isPermitted()
+            && !server.has(ServerInfo.Trait.MAY_BE_BUNDLED);
     boolean isOpen = false;
     int count = 0;
     try {

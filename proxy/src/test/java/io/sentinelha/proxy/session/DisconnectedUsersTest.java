@@ -32,4 +32,15 @@ final class DisconnectedUsersTest {
     assertThat(client.run().isEmpty()).isEqualTo(isSilent);
     assertThat(client.closed).isTrue();
   }
+
+  @ParameterizedTest
+  @CsvSource({"jobs, true", "app, false"})
+  void aWriteThatABundledServerCouldNotConfirm(String user, boolean isDisconnected) {
+    client.call("AUTH " + user + " secret");
+    client.send("INCR a");
+
+    client.session.onServerData(client.buffer("-UNCONFIRMED no replica has answered\r\n"));
+
+    assertThat(client.closed).isEqualTo(isDisconnected);
+  }
 }

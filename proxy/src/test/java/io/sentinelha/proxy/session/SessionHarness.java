@@ -77,7 +77,7 @@ final class SessionHarness implements SessionEffects {
     return all.toString();
   }
 
-  private ByteBuf buffer(String bytes) {
+  ByteBuf buffer(String bytes) {
     ByteBuf buffer = Unpooled.buffer(bytes.length() + 8).writeBytes(bytes.getBytes(ISO_8859_1));
     buffers.add(buffer);
     return buffer;

@@ -210,4 +210,15 @@ final class WriteSharingTest {
     assertThat(client.call("GET a")).startsWith("-UNCONFIRMED").endsWith(":2\r\n");
     assertThat(client.executed).containsExactly("GET a");
   }
+
+  @Test
+  void aBundledServerGetsNoSharedTransaction() {
+    client.traits.add(ServerInfo.Trait.MAY_BE_BUNDLED);
+    qualify();
+
+    callOnOwnConnection("MULTI", "INCR a", "EXEC");
+    client.send("INCR a");
+
+    assertThat(client.shared).containsExactly(encode("INCR a"));
+  }
 }
