@@ -274,11 +274,16 @@ final class SecuredMaintenanceTest {
   void aPersonalLoginIsNamedInTheHistoryUntilItIsRemoved() throws IOException {
     group.awaitFormed();
     succeeds("add-operator", NAME, "alice", "alice.profile");
+    call(group.machines().get(2), Service.SUPERVISOR, "ACL", "DELUSER", "alice");
+    succeeds("add-operator", NAME, "alice", "alice.profile"); // It completes what is missing.
 
     succeeds("switchover", NAME, "--profile", "alice.profile");
 
     group.awaitFormed();
     assertThat(String.join("\n", succeeds("explain").out())).contains("alice at ");
+    succeeds("remove-user", NAME, "alice", "--yes");
+    // As on a supervisor that was down meanwhile.
+    call(group.machines().get(2), Service.SUPERVISOR, "ACL", "SETUSER", "alice", "on", "+@all");
     succeeds("remove-user", NAME, "alice", "--yes");
     for (Machine machine : group.machines()) {
       for (Service service : List.of(Service.REDIS, Service.SUPERVISOR)) {

@@ -315,8 +315,11 @@ public final class HookCommand {
                 supervisor
                     .request(VERDICT_TIMEOUT, List.of("CAN-STOP", master.get(), node))
                     .items());
-        return Optional.of(TextValidator.visible(String.valueOf(verdict.get("reason"))))
-            .filter(_ -> "no".equals(verdict.get("verdict")));
+        return switch (String.valueOf(verdict.get("verdict"))) {
+          case "no" -> Optional.of(TextValidator.visible(String.valueOf(verdict.get("reason"))));
+          case "after-switchover" -> Optional.of("it is still the master");
+          default -> Optional.empty();
+        };
       } catch (CommandFailedException e) {
         return Optional.empty();
       }

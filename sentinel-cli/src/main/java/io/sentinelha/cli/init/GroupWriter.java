@@ -88,8 +88,8 @@ record GroupWriter(GroupPlan plan, GroupDirectory directory, Consumer<String> pr
     }
   }
 
-  /** For the script on a machine that has no checksums of the files that it got earlier. */
-  private static void listAsChanged(Path machine, String name) throws IOException {
+  /** For the script on a machine that has no checksum of what it got earlier. */
+  static void listAsChanged(Path machine, String name) throws IOException {
     Path list = machine.resolve("changed");
     String names = Files.exists(list) ? BoundedFiles.text(list) : "";
     if (Files.exists(machine.resolve(MachineFiles.SCRIPT))

@@ -222,11 +222,6 @@ public final class InitCommand implements Callable<Integer> {
       writer.write(changed, renewed, machines, authorityStep.isPresent());
       proxyMachines.write(proxyHosts, output::progress);
       retirement.update(outdated);
-      List<String> removals = retirement.removeDead(masterHost.isEmpty(), output::progress);
-      if (!removals.isEmpty()) {
-        laterCommands.add("sentinel wait " + plan.name());
-        laterCommands.addAll(removals);
-      }
       if (changesLevel) {
         levelChange.updateMachines();
       }
@@ -234,6 +229,12 @@ public final class InitCommand implements Callable<Integer> {
       if (!link.isEmpty() || !missing.isEmpty()) {
         warnings.addAll(LinkOptions.warnings(directory));
       }
+    }
+    List<String> removals =
+        retirement.removeDead(masterHost.isEmpty() && !isDryRun, output::progress);
+    if (!removals.isEmpty()) {
+      laterCommands.add("sentinel wait " + plan.name());
+      laterCommands.addAll(removals);
     }
     if (directory.hasLink() && saved.filter(old -> !old.hosts().equals(plan.hosts())).isPresent()) {
       warnings.add(LinkOptions.OTHER_SITE_REMINDER);

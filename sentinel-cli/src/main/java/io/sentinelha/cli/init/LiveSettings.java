@@ -26,7 +26,12 @@ record LiveSettings(
     Map<String, String> supervisorSettings) {
 
   private static final List<String> OF_SUPERVISORS =
-      List.of("quorum", "down-after-milliseconds", "failover-timeout", AcceptedDifferences.OPTION);
+      List.of(
+          "quorum",
+          "write-safety",
+          "down-after-milliseconds",
+          "failover-timeout",
+          AcceptedDifferences.OPTION);
 
   static LiveSettings read(SupervisorClient supervisor, String name) {
     Endpoint address = supervisor.masterAddress(name);

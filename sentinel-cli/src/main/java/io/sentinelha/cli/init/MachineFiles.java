@@ -170,7 +170,7 @@ record MachineFiles(
     if (!accepted.isEmpty()) {
       lines.add(setting(AcceptedDifferences.OPTION) + " " + quote(accepted));
     }
-    lines.add(setting("write-safety") + " " + plan.level());
+    lines.add(setting("write-safety") + " " + present("write-safety", plan.level().toString()));
     if (plan.confirmations() > 1) {
       lines.add(setting("min-replicas-to-write") + " " + plan.confirmations());
       lines.add(setting("min-replicas-max-lag") + " 3");

@@ -41,6 +41,7 @@ record Retirement(GroupPlan plan, GroupDirectory directory, List<Host> retired) 
   List<String> removeDead(boolean mayContact, Consumer<String> progress) {
     List<String> left = new ArrayList<>();
     for (Host host : retired) {
+      int before = left.size();
       for (Removal removal :
           List.of(
               new Removal("remove-replica", host.withPort(GroupPlan.SERVER_PORT)),
@@ -51,8 +52,20 @@ record Retirement(GroupPlan plan, GroupDirectory directory, List<Host> retired) 
                   .formatted(removal.subcommand, plan.name(), quote(removal.address)));
         }
       }
+      if (left.size() > before) {
+        left.add(before, stopCommand(host));
+      }
     }
     return left;
+  }
+
+  /** The supervisors refuse to remove what still runs. */
+  private String stopCommand(Host host) {
+    return "ssh -t %s sudo systemctl disable --now %s-server sentinel-ha%s"
+        .formatted(
+            host,
+            plan.isBundled() ? "sentinel-ha" : plan.server(),
+            plan.proxy() ? " sentinel-ha-proxy" : "");
   }
 
   private boolean removeIfDown(Host host, Removal removal, Consumer<String> progress) {
@@ -114,6 +127,7 @@ record Retirement(GroupPlan plan, GroupDirectory directory, List<Host> retired) 
   void update(List<Host> machines) throws IOException {
     for (Host host : machines) {
       GroupWriter.updateScript(directory.machine(host));
+      GroupWriter.listAsChanged(directory.machine(host), "supervisors");
       for (Path file : lists(host)) {
         GroupDirectory.write(
             file,

@@ -1,6 +1,7 @@
 package io.sentinelha.cli.settings;
 
 import io.sentinelha.cli.client.CommandFailedException;
+import io.sentinelha.cli.client.ProfileLogins;
 import io.sentinelha.cli.client.ProfileUpdate;
 import io.sentinelha.core.acl.AclRules;
 import io.sentinelha.core.acl.StandardUser;
@@ -13,6 +14,8 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -38,6 +41,7 @@ public final class AddOperatorCommand extends GroupChangeCommand {
   private List<String> arguments = new ArrayList<>();
 
   private String user = "";
+  private String password = "";
   private Path file = Path.of("");
 
   @Override
@@ -49,28 +53,48 @@ public final class AddOperatorCommand extends GroupChangeCommand {
     }
     user = given.get(0);
     file = Path.of(given.get(1));
-    if (Files.exists(file)) {
-      throw new CommandFailedException("nothing was changed: " + file + " exists. Name a new file");
+    password = Files.exists(file) ? earlierPassword() : drawPassword();
+  }
+
+  /** A run that has missed a process is repeated with its profile. So is one for another group. */
+  private String earlierPassword() {
+    String refusal =
+        "nothing was changed: %s exists, and is no profile of '%s'. Name a new file"
+            .formatted(file, user);
+    try {
+      Credentials login = ProfileLogins.read(Optional.of(file)).atSupervisors();
+      return login
+          .password()
+          .filter(_ -> login.user().equals(Optional.of(user)))
+          .orElseThrow(() -> new CommandFailedException(refusal));
+    } catch (IllegalArgumentException e) {
+      throw new CommandFailedException(refusal);
     }
+  }
+
+  private static String drawPassword() {
+    byte[] drawn = new byte[PASSWORD_BYTES];
+    new SecureRandom().nextBytes(drawn);
+    return HexFormat.of().formatHex(drawn);
   }
 
   @Override
   Plan plan(List<NodeState> nodes) {
     connectToSupervisors();
-    if (nodes.stream().anyMatch(node -> node.hasUser(user))
-        || supervisors.stream().anyMatch(supervisor -> supervisor.hasUser(user))) {
+    Stream<AclRules> existing =
+        Stream.concat(
+            nodes.stream().filter(node -> node.hasUser(user)).map(node -> node.user(user)),
+            supervisors.stream().filter(one -> one.hasUser(user)).map(one -> one.user(user)));
+    if (!existing.allMatch(rules -> rules.hashes().contains(AclRules.hash(password)))) {
       throw new CommandFailedException(
           "nothing was changed: the user '%s' exists. Choose another name, or first run 'sentinel remove-user'"
               .formatted(user));
     }
-    byte[] drawn = new byte[PASSWORD_BYTES];
-    new SecureRandom().nextBytes(drawn);
-    String password = HexFormat.of().formatHex(drawn);
     List<NodeChange> changes = new ArrayList<>();
-    nodes.forEach(
-        node -> changes.add(create(node, password, StandardUser.ADMIN.rulesOnDataNodes(false))));
-    supervisors.forEach(
-        one -> changes.add(create(one, password, StandardUser.ADMIN.rulesOnSupervisors())));
+    nodes.forEach(node ->
+        changes.add(create(node, node.hasUser(user), StandardUser.ADMIN.rulesOnDataNodes(false))));
+    supervisors.forEach(one ->
+        changes.add(create(one, one.hasUser(user), StandardUser.ADMIN.rulesOnSupervisors())));
     Plan plan =
         new Plan()
             .step(
@@ -78,18 +102,21 @@ public final class AddOperatorCommand extends GroupChangeCommand {
                     .formatted(user, describe(nodes)));
     changes.forEach(plan::change);
     return plan.by(rollout -> {
-      writeProfile(password); // First, or a failure would lose the password.
+      if (!Files.exists(file)) {
+        writeProfile(); // First, or a failure would lose the password.
+      }
       rollout.run(changes);
     });
   }
 
-  private NodeChange create(GroupMember member, String password, String rights) {
+  private NodeChange create(GroupMember member, boolean exists, String rights) {
     String command = "ACL SETUSER %s on #%s %s".formatted(user, AclRules.hash(password), rights);
+    List<String> words = List.of(command.split(" "));
     return new NodeChange(
-        member, new NodeChange.Edit(List.of(command.split(" ")), List.of("ACL", "DELUSER", user)));
+        member, new NodeChange.Edit(words, exists ? words : List.of("ACL", "DELUSER", user)));
   }
 
-  private void writeProfile(String password) {
+  private void writeProfile() {
     try {
       new ProfileUpdate(connectionOptions)
           .saveAs(

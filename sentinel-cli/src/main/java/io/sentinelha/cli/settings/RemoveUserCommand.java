@@ -2,6 +2,8 @@ package io.sentinelha.cli.settings;
 
 import io.sentinelha.cli.client.CommandFailedException;
 import io.sentinelha.core.acl.AclRules;
+import io.sentinelha.core.acl.StandardUser;
+import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -53,7 +55,7 @@ public final class RemoveUserCommand extends GroupChangeCommand {
           .ifPresent(who -> refuse("on " + node.address() + ", " + who));
     }
     Plan plan = new Plan();
-    removeOperator(nodes.get(0), plan);
+    removeOperator(nodes, plan);
     if (nodes.stream().anyMatch(node -> node.hasUser(user))) {
       plan.step("will delete the user '%s' in %s".formatted(user, describe(nodes)))
           .destroys(
@@ -67,14 +69,38 @@ public final class RemoveUserCommand extends GroupChangeCommand {
     return plan;
   }
 
-  /** An operator has one password on both sides. Another user of that name is not this one. */
-  private void removeOperator(NodeState source, Plan plan) {
-    if (!source.user(user).mayRun("acl|setuser", Set.of("admin", "dangerous", "slow")::contains)) {
+  private static boolean isOperator(AclRules rules) {
+    return rules.mayRun("acl|setuser", Set.of("admin", "dangerous", "slow")::contains);
+  }
+
+  /** Without the right to manage the supervisors' users, a run deals only with the data nodes. */
+  private boolean managesSupervisors() {
+    try (SupervisorState _ = open(target)) {
+      return true;
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  /**
+   * An operator has one password on both sides. Another user of that name is not this one. If no
+   * node has the user, an earlier run may have missed a supervisor.
+   */
+  private void removeOperator(List<NodeState> nodes, Plan plan) {
+    Optional<AclRules> present =
+        nodes.stream().filter(node -> node.hasUser(user)).map(node -> node.user(user)).findFirst();
+    if (!present.map(RemoveUserCommand::isOperator).orElse(true) || !managesSupervisors()) {
       return;
     }
     connectToSupervisors();
     for (SupervisorState supervisor : supervisors) {
-      if (!Collections.disjoint(supervisor.user(user).hashes(), source.user(user).hashes())) {
+      AclRules there = supervisor.user(user);
+      if (present
+          .map(rules -> !Collections.disjoint(there.hashes(), rules.hashes()))
+          .orElse(isOperator(there))) {
+        if (user.equals(StandardUser.ADMIN.userName())) {
+          refuse("'sentinel init' logs in as '" + user + "' to add or replace a machine");
+        }
         if (supervisor.peerUser().equals(user)
             || OperatorLogin.name(target.access().supervisorLogin()).equals(user)) {
           refuse(
@@ -84,6 +110,7 @@ public final class RemoveUserCommand extends GroupChangeCommand {
         plan.step(
                 "will delete the user '%s' on the supervisor %s"
                     .formatted(user, supervisor.address()))
+            .destroys("this ends the login of the operator '" + user + "'")
             .change(
                 new NodeChange(
                     supervisor, new NodeChange.Edit(List.of("ACL", "DELUSER", user), undo)));

@@ -342,10 +342,10 @@ update_hello_secret() {
   restart_supervisor "its hello secret"
 }
 
-# add_supervisors FILE DIRECTIVE: takes init's list if it has a supervisor that the installed one
-# lacks. A running proxy has found them all, so nothing restarts.
+# add_supervisors FILE DIRECTIVE: takes a list that init has changed, if the installed one lacks one
+# of its supervisors. A running proxy has found them all, so nothing restarts.
 add_supervisors() {
-  if [ ! -f "$1" ] || [ ! -f "$etc/$1" ]; then return; fi
+  if [ ! -f "$1" ] || [ ! -f "$etc/$1" ] || ! grep -qsx supervisors changed; then return; fi
   wanted=$(sed -n "s/^$2 //p" "$1")
   for address in $(echo "$wanted" | tr , '\n' | tr -d '[]'); do
     tr -d '[]' <"$etc/$1" | grep -aq "^$2 \(.*[ ,]\)\?$address" && continue

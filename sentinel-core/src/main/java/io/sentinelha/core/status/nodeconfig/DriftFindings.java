@@ -72,9 +72,7 @@ public record DriftFindings(
                   FindingCode.SETTING_DRIFT,
                   text,
                   replica,
-                  sharesSettings(master, replica, others)
-                      ? fromReplicas(master, replica, settings)
-                      : settingsRemedy(master, replica, settings),
+                  settingsRemedy(master, replica, others, settings),
                   acceptable))
           .ifPresent(found::add);
       List<UserDrift.Difference> users = users(master, replica);
@@ -86,7 +84,7 @@ public record DriftFindings(
                   FindingCode.ACL_USERS,
                   text,
                   replica,
-                  sharesUsers(replica, others)
+                  sharesUsers(master, replica, others)
                           && !users.stream().allMatch(user -> lacks(replica, user))
                       ? fromReplicas(master, replica, USERS, "set-user")
                       : usersRemedy(commands, replica.address()),
@@ -113,16 +111,19 @@ public record DriftFindings(
         .about(replica.address());
   }
 
-  /** Whether another replica differs from the master in the same way. */
+  /** Whether more nodes have the replica's settings than the master's. */
   private boolean sharesSettings(
       NodeReplies master, NodeReplies replica, List<NodeReplies> others) {
     return others.stream()
-        .anyMatch(other -> settings(master, other).equals(settings(master, replica)));
+            .filter(other -> settings(master, other).equals(settings(master, replica)))
+            .count()
+        > others.stream().filter(other -> settings(master, other).isEmpty()).count();
   }
 
-  private boolean sharesUsers(NodeReplies replica, List<NodeReplies> others) {
-    return others.stream()
-        .anyMatch(other -> !other.users().isEmpty() && users(replica, other).isEmpty());
+  private boolean sharesUsers(NodeReplies master, NodeReplies replica, List<NodeReplies> others) {
+    List<NodeReplies> known = others.stream().filter(other -> !other.users().isEmpty()).toList();
+    return known.stream().filter(other -> users(replica, other).isEmpty()).count()
+        > known.stream().filter(other -> users(master, other).isEmpty()).count();
   }
 
   /** A copy of a user that only the master has overwrites nothing. */
@@ -162,7 +163,13 @@ public record DriftFindings(
 
   /** Offers a copy only in a direction in which it endangers no data. */
   private Remedy settingsRemedy(
-      NodeReplies master, NodeReplies replica, List<SettingDrift.Difference> differences) {
+      NodeReplies master,
+      NodeReplies replica,
+      List<NodeReplies> others,
+      List<SettingDrift.Difference> differences) {
+    if (sharesSettings(master, replica, others)) {
+      return fromReplicas(master, replica, differences);
+    }
     boolean harmsReplica =
         SettingDrift.isRiskyCopy(master.settings(), replica.settings(), differences);
     boolean harmsMaster =
@@ -197,7 +204,8 @@ public record DriftFindings(
       Endpoint at = replica.address();
       List<SettingDrift.Difference> differences = settings(master, replica);
       boolean blocks = dataLoss(master, replica, differences).isPresent();
-      Remedy remedy = settingsRemedy(master, replica, differences).manual();
+      List<NodeReplies> others = replicas.stream().filter(other -> !other.equals(replica)).toList();
+      Remedy remedy = settingsRemedy(master, replica, others, differences).manual();
       settingsText(master, replica, differences)
           .map(text -> FindingCode.SETTING_DRIFT.advice(text, remedy).about(at))
           .ifPresent(finding -> items.add(Precheck.Item.ifMasterIs(at, finding, blocks)));

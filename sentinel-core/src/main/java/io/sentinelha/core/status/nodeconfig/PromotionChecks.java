@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -240,7 +241,21 @@ public final class PromotionChecks {
             .filter(user -> !user.isAccepted(accepted, master.address, candidate.address))
             .toList();
     boolean blocks = differences.stream().anyMatch(UserDrift.Difference::locksOut);
-    Remedy remedy = DriftFindings.usersRemedy(commands, candidate.address).manual();
+    // The status compares all nodes, and so knows which one is the exception.
+    boolean isShared =
+        nodes.stream()
+            .filter(other -> !other.equals(master) && !other.equals(candidate))
+            .flatMap(other ->
+                other.users.stream()
+                    .map(users ->
+                        UserDrift.between(
+                            users, other.version, candidate.users.get(), candidate.version)))
+            .anyMatch(List::isEmpty);
+    Set<String> present = candidate.users.get().keySet();
+    Remedy remedy =
+        isShared && differences.stream().anyMatch(user -> present.contains(user.user()))
+            ? Remedy.of("another replica has the same users: 'sentinel status' says which to copy")
+            : DriftFindings.usersRemedy(commands, candidate.address).manual();
     DriftFindings.usersText(master.address, candidate.address, differences)
         .ifPresent(text -> usersDiffer(candidate, blocks, text, remedy));
   }

@@ -176,4 +176,18 @@ final class DriftFindingsTest {
         .hasSize(4)
         .allSatisfy(one -> assertThat(one.remedy()).endsWith("--to " + MASTER));
   }
+
+  @Test
+  void norAreTwoReplicasCopiedOverThreeNodesThatAgree() {
+    List<NodeReplies> replicas =
+        List.of(
+            node(FIRST, "timeout=5", OPEN),
+            node(SECOND, "timeout=5", OPEN),
+            node(new Endpoint("10.0.0.4", 6379), "", OPEN),
+            node(new Endpoint("10.0.0.5", 6379), "", OPEN));
+
+    assertThat(accepting("").findings(node(MASTER, "", OPEN), replicas))
+        .hasSize(2)
+        .allSatisfy(one -> assertThat(one.remedy()).endsWith("--to " + one.subject()));
+  }
 }
