@@ -70,7 +70,7 @@ final class LosslessTour {
     kill(1);
     network.eraseDisk(group.server(1));
     restart(1);
-    showRecovery("redis-lost-disk", "-A 1 'lossless check'", "fenced witnesses");
+    showRecovery("redis-lost-disk", "-A 1 'lossless check'", "running servers");
 
     begin();
     kill(3, 1);

@@ -8,7 +8,7 @@ const MAX_PROBLEMS = 200;
 const MAX_NAMES = 3;
 
 /** Indexed by `health.rank`. */
-export const STATES = ["Down", "Not writable", "No failover", "Degraded", "Healthy"];
+export const STATES = ["Down", "Not writable", "At risk", "Degraded", "Healthy"];
 
 export const isFault = (finding) => finding.severity !== "advice";
 

@@ -2,7 +2,7 @@ package io.sentinelha.quorum.stock;
 
 /** Why a server has every acknowledged write. {@link Proofs} has the conditions. */
 public enum Proof {
-  WITNESSES("it has everything that enough fenced witnesses have"),
+  WITNESSES("it has everything that enough running servers have"),
   RUNNING_MASTER("it has everything that the last master has, which kept running"),
   COMPLETE_FILE("several servers have restarted, and it is the last master with a complete file"),
   ONLY_DATA("it has everything that is left on any server"),

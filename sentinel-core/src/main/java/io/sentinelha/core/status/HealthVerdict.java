@@ -45,8 +45,7 @@ public record HealthVerdict(PrimaryView master, List<Finding> findings, Optional
             && findings.stream()
                 .noneMatch(
                     f -> f.impact() == Impact.FAILOVER && !FindingCode.WRITES_WOULD_FAIL.is(f));
-    return new Outlook(
-        promotes, refusal.filter(_ -> promotes), Outlook.Loss.of(LosslessState.of(this)));
+    return new Outlook(promotes, refusal.filter(_ -> promotes), Outlook.Loss.of(this));
   }
 
   /** False also if writes would stop, except in a group that is meant to have no spare replica. */

@@ -24,9 +24,11 @@ public record Outlook(boolean promotes, Optional<String> refusal, Loss loss) {
       this.text = text;
     }
 
-    static Loss of(Optional<LosslessState> guarantee) {
-      return guarantee
-          .map(state -> state == LosslessState.NOT_IN_EFFECT ? UNCONFIRMED : NONE)
+    /** Without a proxy, only each client's own WAIT confirms a write, which nobody can check. */
+    static Loss of(HealthVerdict verdict) {
+      boolean lacksProxy = verdict.findings().stream().anyMatch(FindingCode.LOSSLESS_NO_WAIT::is);
+      return LosslessState.of(verdict)
+          .map(state -> lacksProxy || state == LosslessState.NOT_IN_EFFECT ? UNCONFIRMED : NONE)
           .orElse(LAST_WRITES);
     }
 
