@@ -56,18 +56,19 @@ final class CopyConfigTest {
   @Test
   void theRemedyChangesOnlyTheSettingsOfTheReplicaThatItNames() throws IOException {
     master.run("CONFIG SET timeout 300", "ACL SETUSER job on nopass");
-    other.run("CONFIG SET replica-priority 0");
+    other.run(
+        "CONFIG SET replica-priority 0 timeout 600"); // Two that agree would outweigh the master.
     until(() ->
         group
             .cli("status")
             .out()
             .contains("copy-config m --only settings --to " + former.address()));
 
-    succeeds("copy-config", "--only", "settings", "--to", former.address());
+    succeeds("copy-config", "--only", "settings", "--to", former.address(), "--yes");
 
     assertThat(former.run("CONFIG GET timeout")).isEqualTo("timeout 300");
     assertThat(former.run("ACL USERS")).doesNotContain("job");
-    assertThat(other.run("CONFIG GET timeout")).isEqualTo("timeout 0");
+    assertThat(other.run("CONFIG GET timeout")).isEqualTo("timeout 600");
     assertThat(other.run("ACL USERS")).doesNotContain("job");
   }
 

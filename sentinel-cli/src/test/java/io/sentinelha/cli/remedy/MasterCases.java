@@ -40,6 +40,7 @@ final class MasterCases {
     master.send("CONFIG SET min-replicas-to-write 0", "CONFIG SET maxmemory 500kb");
     group.see(OUT_OF_MEMORY).leaving(SETTING_DRIFT).paste();
     master.send("CONFIG SET maxmemory 1gb");
+    group.server(2).send("CONFIG SET maxmemory 500mb"); // Two that agree would outweigh the master.
     group.see(SETTING_DRIFT, "--to " + group.server(1).address()).paste("copy-config");
     group.see(SETTING_DRIFT, "deliberate").paste("accepted-differences");
 
