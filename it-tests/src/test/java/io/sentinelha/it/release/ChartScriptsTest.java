@@ -441,7 +441,7 @@ final class ChartScriptsTest {
     Files.writeString(directory.resolve("json.so"), "code");
 
     assertThat(runInSharedGroup("start-redis.sh ."))
-        .contains("redis.conf --loadmodule ./json.so -");
+        .contains("redis.conf --aof-timestamp-enabled yes --loadmodule ./json.so -");
   }
 
   @ParameterizedTest
