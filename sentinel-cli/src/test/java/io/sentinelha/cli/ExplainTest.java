@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.testkit.FreePorts;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -339,6 +340,21 @@ final class ExplainTest {
       String text = explain(voter).out();
       assertThat(text).contains("  writes  " + reason);
       assertThat(text.contains("  lost    ")).isEqualTo(showsLoss);
+    }
+  }
+
+  @Test
+  void aRivalAttemptInALaterEpochDoesNotHideTheFailover() throws Exception {
+    List<String> won =
+        List.of("id", "orders:6", "outcome", "switched", "old-address", "10.0.0.1:6379");
+    FakeSupervisor.Past past =
+        new FakeSupervisor.Past(
+            VOTER.replace("switched", "aborted"),
+            List.of(),
+            List.of(won),
+            Map.of("orders:6", VOTER.replace("orders:7", "orders:6")));
+    try (FakeSupervisor voter = FakeSupervisor.start("", past)) {
+      assertThat(explain(voter).out()).startsWith("orders was failed over").contains("(orders:6)");
     }
   }
 }

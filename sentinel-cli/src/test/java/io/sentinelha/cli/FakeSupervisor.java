@@ -111,7 +111,15 @@ final class FakeSupervisor implements AutoCloseable {
    * @param peers the ports of the others
    * @param failovers what it lists
    */
-  record Past(@Nullable String account, List<String> peers, List<List<String>> failovers) {
+  record Past(
+      @Nullable String account,
+      List<String> peers,
+      List<List<String>> failovers,
+      Map<String, String> earlierById) {
+    Past(@Nullable String account, List<String> peers, List<List<String>> failovers) {
+      this(account, peers, failovers, Map.of());
+    }
+
     Past(@Nullable String account, List<String> peers) {
       this(account, peers, List.of(FAILOVER));
     }
@@ -179,7 +187,9 @@ final class FakeSupervisor implements AutoCloseable {
       reply.error("ERR No such master with that name");
     } else if (word.equals("explain")) {
       boolean matches = request.count() < 4 || "orders:7".endsWith(request.text(3));
-      if (past.account() == null || !matches) {
+      if (request.count() > 3 && past.earlierById().containsKey(request.text(3))) {
+        reply.bulk(past.earlierById().get(request.text(3)));
+      } else if (past.account() == null || !matches) {
         reply.nil();
       } else {
         reply.bulk(past.account());

@@ -76,6 +76,9 @@ public final class ExplainCommand extends ClientCommand {
             .or(() -> outages.problems().stream().map(DiagnosticFinding::master).findFirst())
             .orElseGet(() -> onlyOne(target.masters()));
     fetchRecord(target, name, failover);
+    if (failover.isEmpty()) {
+      preferTheAttemptThatWon(name);
+    }
     List<SupervisorClient> others = target.peers(name);
     Optional<String> id = failover.or(() -> records.stream().findFirst().map(SupervisorRecord::id));
     others.forEach(other -> tryFetchRecord(other, name, id));
@@ -109,6 +112,20 @@ public final class ExplainCommand extends ClientCommand {
       ExplanationFormatter.print(out, explanation, details);
     }
     return 0;
+  }
+
+  /** A later attempt to replace the same master was a rival of the failover that took effect. */
+  private void preferTheAttemptThatWon(String name) {
+    records.stream()
+        .findFirst()
+        .map(SupervisorRecord::account)
+        .filter(newest -> !List.of("switched", "under-way").contains(newest.outcome()))
+        .flatMap(
+            newest -> lastSwitch(name).filter(won -> newest.from().equals(won.get("old-address"))))
+        .ifPresent(won -> {
+          records.clear();
+          fetchRecord(target, name, Optional.ofNullable(won.get("id")));
+        });
   }
 
   /** The master in a failover's ID. A master's own name may look like an ID, and comes first. */
