@@ -98,7 +98,10 @@ final class BrokenGroupTest {
 
   private static void assertTiles(
       GroupFault fault, OperatorConsole.Status status, Map<String, String> tiles) {
-    List<String> writable = status.supervisors().findValuesAsString("writable");
+    List<String> writable =
+        status.supervisors().findValues("health").stream()
+            .map(health -> health.path("writable").asString())
+            .toList();
     List<String> possible = status.supervisors().findValuesAsString("failoverPossible");
     assertThat(tiles)
         .containsEntry(

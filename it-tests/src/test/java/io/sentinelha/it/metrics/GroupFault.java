@@ -57,6 +57,10 @@ enum GroupFault {
       Remedy.COMMAND) {
     @Override
     void inject(BreakableGroup group) throws Exception {
+      for (ServerProcess replica : group.replicas()) {
+        group.configure(
+            replica, "maxmemory", 0); // The remedy changes it, and the repair undoes that.
+      }
       group.configure(group.master(), "maxmemory", "500kb");
     }
   },
