@@ -188,6 +188,7 @@ final class WhatIfSimulationTest {
   void peersThatHaveNotAnsweredSinceTheStartDoNotCount() {
     SimulationRun world = SimulationRun.of(1, 3, 2, SETTINGS.withDownAfterMillis(30_000));
     world.runUntil("all supervisors know the group", world::isDiscoveryComplete, 20_000);
+    world.run(3_000); // They save their peers.
     SimulatedSupervisor asked = world.supervisor(1);
     world.supervisor(2).kill();
     world.supervisor(3).pause();
