@@ -24,7 +24,7 @@ public record Outlook(boolean promotes, Optional<String> refusal, Loss loss) {
       this.text = text;
     }
 
-    /** Without a proxy, only each client's own WAIT confirms a write, which nobody can check. */
+    /** Without a proxy, only each client's own WAIT confirms a write, and that is unchecked. */
     static Loss of(HealthVerdict verdict) {
       boolean lacksProxy = verdict.findings().stream().anyMatch(FindingCode.LOSSLESS_NO_WAIT::is);
       return LosslessState.of(verdict)
